@@ -78,7 +78,8 @@ final class ApexNameServers {
     }
   }
 
-  /// Returns the default name servers if the file has no NS records.
+  /// Returns the default name servers if the file has no NS records. Without defaults, the node's
+  /// checks report the missing records.
   List<ImportedRecord> missing(ImportedRecord soa) {
     if (!records.isEmpty() || problems.namesWithAllowedErrors().contains(origin)) {
       return List.of();
@@ -88,13 +89,6 @@ final class ApexNameServers {
       added.add(
           ImportedRecord.parse(
               soa.file(), soa.line(), origin, "NS", soa.ttlSeconds(), name, DomainName.ROOT));
-    }
-    if (added.isEmpty()) {
-      problems.error(
-          source.name(),
-          0,
-          origin + ": the zone has no NS records at its apex",
-          "add an NS record for each name server, or set default name servers with: swarmctl zone defaults --ns NAME");
     }
     warn(
         added,

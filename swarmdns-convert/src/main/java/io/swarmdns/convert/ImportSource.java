@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /// A file to import, in any supported format and encoding.
@@ -151,14 +152,14 @@ public final class ImportSource {
   }
 
   /// Returns whether a node can read the file without conversion.
-  boolean isPlain(DomainName origin) throws IOException {
+  boolean isPlain(DomainName origin, Supplier<List<String>> defaultNameServers) throws IOException {
     return format == TextFormat.ZONE_FILE
         && !isHostsFile
         && !isUtf16
         && dialect() == ExportDialect.STANDARD
         && provider.isEmpty()
         && !start.startsWithUndottedName(origin)
-        && !start.mayLackNameServers(origin)
+        && (!start.mayLackNameServers(origin) || defaultNameServers.get().isEmpty())
         && !hasMarker();
   }
 

@@ -33,6 +33,7 @@ public final class ZoneConverter {
   private final Problems problems = new Problems();
   private final SteeringDefinitions.Builder steering = SteeringDefinitions.newBuilder();
   private final ProviderRecords provider;
+  private final Supplier<List<String>> defaultNameServers;
   private final ApexNameServers nameServers;
   private List<SourceFile> includedFiles = List.of();
   private boolean changesView;
@@ -50,6 +51,7 @@ public final class ZoneConverter {
     this.zone = zone;
     this.directories = List.copyOf(directories);
     provider = new ProviderRecords(source, zone.origin(), problems);
+    this.defaultNameServers = defaultNameServers;
     nameServers = new ApexNameServers(source, zone.origin(), defaultNameServers, problems);
   }
 
@@ -60,7 +62,7 @@ public final class ZoneConverter {
 
   /// Returns whether the file can replace the zone without conversion.
   public boolean isPlain() throws IOException {
-    return !changesView && source.isPlain(zone.origin());
+    return !changesView && source.isPlain(zone.origin(), defaultNameServers);
   }
 
   /// Writes a zone file with one record per line, and returns the source of each line.

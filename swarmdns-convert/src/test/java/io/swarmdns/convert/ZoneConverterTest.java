@@ -247,10 +247,10 @@ class ZoneConverterTest {
   @Test
   void anExportWithoutNsRecordsGetsTheDefaultNameServers() throws IOException {
     var export = SOA + "  60 MX 1 ns\nchild 60 NS ns.b.test.\n";
+    assertTrue(converter(export).isPlain(), "without defaults, the node reports the missing NS");
+    defaultNameServers = List.of("ns1.own.test.");
     assertFalse(converter(export).isPlain());
     assertTrue(converter(SOA + "\t60 in ns ns.b.test.\n").isPlain());
-    assertProblems(converter(export).writeZoneFile(new StringWriter()).errors(), "0 no NS");
-    defaultNameServers = List.of("ns1.own.test.");
     var text = new StringWriter();
     assertProblems(converter(export).writeZoneFile(text).warnings(), "1 ns1.own.test.");
     assertTrue(

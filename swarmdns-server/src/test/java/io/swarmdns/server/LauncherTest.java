@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,8 +14,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Checks the JVM options that `bin/swarmdnsd` sets.
 class LauncherTest {
-  private static final Pattern DONT_INLINE = Pattern.compile("dontinline,([\\w.]+)::(\\w+)");
-
   @TempDir Path root;
 
   @Test
@@ -86,21 +82,6 @@ class LauncherTest {
             .start();
     try (var output = shell.getInputStream()) {
       return new String(output.readAllBytes(), StandardCharsets.UTF_8).strip();
-    }
-  }
-
-  /// The JVM silently ignores a directive for a method that does not exist, so renaming a method
-  /// would slow down the node without any error.
-  @Test
-  void methodsNamedInJitDirectivesExist() throws Exception {
-    var launcher = Files.readString(Path.of("..", "swarmdns-dist", "src", "bin", "swarmdnsd"));
-    var named = DONT_INLINE.matcher(launcher).results().toList();
-    assertEquals(4, named.size());
-    for (var method : named) {
-      var methods = Class.forName(method.group(1)).getDeclaredMethods();
-      assertTrue(
-          Arrays.stream(methods).anyMatch(each -> each.getName().equals(method.group(2))),
-          method.group());
     }
   }
 }

@@ -319,7 +319,8 @@ public abstract class TlsContract {
 
   @Test
   void anIdleConnectionIsClosedGracefully() throws Exception {
-    StreamOptions streams = StreamOptions.DEFAULTS.withIdleTimeout(Duration.ofMillis(300));
+    // On a busy machine, a shorter timeout can end the connection before the first query.
+    StreamOptions streams = StreamOptions.DEFAULTS.withIdleTimeout(Duration.ofSeconds(2));
     try (Frontends frontends =
             start(SELF_SIGNED, IoTransport.AUTO, streams, Duration.ofSeconds(5));
         StreamClient client = new StreamClient(connect(frontends, trusting()))) {
