@@ -3,11 +3,13 @@ package io.swarmdns.bench.membership;
 import io.grpc.StatusException;
 import io.swarmdns.bench.ClusterBenchCommand;
 import io.swarmdns.bench.IdleMachineCheck;
+import io.swarmdns.bench.Measurements;
 import io.swarmdns.bench.change.CommitBench;
 import io.swarmdns.bench.cluster.Await;
 import io.swarmdns.bench.cluster.BenchNode;
 import io.swarmdns.bench.cluster.ClosedLoop;
 import io.swarmdns.bench.cluster.NodeEditWriters;
+import io.swarmdns.bench.cluster.RecordEdits;
 import io.swarmdns.proto.Wait;
 import io.swarmdns.testkit.wire.UdpClient;
 import java.io.IOException;
@@ -28,7 +30,7 @@ import picocli.CommandLine.Option;
 /// Measures the restart of a single node that has a large zone and many edits after its last
 /// snapshot. The node is restarted twice: after `kill -9` and after a clean shutdown. Reports the
 /// time until the first correct answer, the number of incorrect answers before that, and the time
-/// until the node is READY.
+/// until the node is READY. Then measures the same for a member of a three-node cluster.
 @Command(
     name = "start",
     description =
@@ -40,6 +42,7 @@ public final class StartBench extends ClusterBenchCommand {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
   private static final Duration ANSWER_MAX = Duration.ofMillis(50);
   private static final int WRITERS = 64;
+  private static final int MEMBER_RESTARTS = 5;
   private static final double EDITING_SECONDS = 0.5;
   private static final long NO_RESPONSE = -1;
   private static final long NO_SERIAL = -2;
@@ -79,7 +82,30 @@ public final class StartBench extends ClusterBenchCommand {
       node.stop();
       print("stopped", size, 0, start(node, serial));
     }
+    measureMember();
     return 0;
+  }
+
+  /// Restarts a follower of three nodes that hold one small zone, and prints the median.
+  private void measureMember() throws IOException, InterruptedException, StatusException {
+    try (var cluster = createCluster(bench.freshDirectory("start-member"), 3)) {
+      cluster.edit(RecordEdits.create(LARGE));
+      var first = new Measurements();
+      var ready = new Measurements();
+      int wrong = 0;
+      for (int i = 0; i < MEMBER_RESTARTS; i++) {
+        cluster.awaitHealthy();
+        cluster.awaitEqual(LARGE);
+        var node = cluster.nodesExcept(cluster.leader().orElseThrow()).getFirst();
+        int serial = serial(node);
+        node.stop();
+        var started = start(node, serial);
+        first.add(started.firstSeconds);
+        ready.add(started.readySeconds);
+        wrong += started.wrong;
+      }
+      printResult("member", new Started(first.median(), ready.median(), wrong));
+    }
   }
 
   /// Edits the zone until the node writes a new snapshot, and then makes at least `behind` more
@@ -164,6 +190,10 @@ public final class StartBench extends ClusterBenchCommand {
             + " last snapshot: first correct answer after %.2f s, READY after %.2f"
             + " s; %d incorrect answers before the first correct one%n",
         how, records, edits, started.firstSeconds, started.readySeconds, started.wrong);
+    printResult(how, started);
+  }
+
+  private static void printResult(String how, Started started) {
     System.out.printf(
         "RESULT start case=%s first_answer_s=%.2f ready_s=%.2f wrong=%d%n",
         how, started.firstSeconds, started.readySeconds, started.wrong);

@@ -13,6 +13,7 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import io.swarmdns.gossip.identity.ClusterTrust;
+import java.lang.invoke.MethodHandles;
 import java.security.GeneralSecurityException;
 import java.util.List;
 import javax.net.ssl.KeyManager;
@@ -40,9 +41,14 @@ public final class ChannelTls {
 
   private ChannelTls() {}
 
-  /// Loads BoringSSL in the background, while the node reads its identity and its zones.
+  /// Loads BoringSSL and the JDK's TLS, which the first contexts would otherwise wait for.
   public static void preload() {
-    Thread.ofPlatform().daemon().name("tls-preload").start(OpenSsl::isAvailable);
+    var _ = provider();
+    try {
+      MethodHandles.lookup().ensureInitialized(JdkSslContext.class);
+    } catch (IllegalAccessException e) {
+      throw new AssertionError("JdkSslContext is public", e);
+    }
   }
 
   private static SslProvider provider() {

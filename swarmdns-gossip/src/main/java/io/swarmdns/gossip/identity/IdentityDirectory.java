@@ -182,6 +182,17 @@ public final class IdentityDirectory {
     }
   }
 
+  /// Verifies one signature, so that [#load] finds the JDK's elliptic curve tables ready. Computing
+  /// them takes three quarters of the time of a process's first load.
+  public void preload() {
+    try {
+      X509Certificate root = readCertificates(rootFile(), 1).getFirst();
+      root.verify(root.getPublicKey());
+    } catch (IOException | GeneralSecurityException _) {
+      // The load reports the problem, with its remedy.
+    }
+  }
+
   /// Reads and validates all files of the identity.
   ///
   /// @throws IdentityException if a file is missing or invalid; the message names the file, the

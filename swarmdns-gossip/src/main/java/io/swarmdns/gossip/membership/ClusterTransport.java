@@ -31,6 +31,9 @@ final class ClusterTransport implements Transport {
   /// The time that a starting node waits for the other seeds after the first one has responded.
   private static final Duration SEED_GRACE = Duration.ofMillis(500);
 
+  /// The interval at which a starting node repeats its SYNC to a seed that has not responded.
+  private static final Duration SEED_RETRY = Duration.ofMillis(250);
+
   private final MemberIdentity self;
   private final MemberAddress address;
   private final PeerChannels channels;
@@ -203,10 +206,22 @@ final class ClusterTransport implements Transport {
       return MemberAddress.parse(to)
           .map(peer -> pending.request(frame, peer.name(), send(to, frame)))
           .map(response ->
-              frame.getQualifier().equals(Qualifiers.SYNC) ? limitSeedWait(response) : response)
+              frame.getQualifier().equals(Qualifiers.SYNC)
+                  ? limitSeedWait(response.or(repeatUntilCancelled(to, frame)))
+                  : response)
           .orElseGet(
               () -> Mono.error(new IllegalArgumentException("invalid gossip address: " + to)));
     });
+  }
+
+  /// A seed drops its first response if its last attempt to connect to this node failed, which is
+  /// usual after a restart. Without the repetition, the start would wait for the whole SYNC
+  /// timeout.
+  private Mono<Message> repeatUntilCancelled(String seed, GossipFrame sync) {
+    return Flux.interval(SEED_RETRY)
+        .onBackpressureDrop()
+        .concatMap(_ -> send(seed, sync).onErrorComplete())
+        .then(Mono.never());
   }
 
   /// Scalecube would delay the start until every seed has responded. All known members are seeds,

@@ -101,6 +101,22 @@ class SwimMembershipTest {
   }
 
   @Test
+  void aRestartedMemberDoesNotWaitForTheSyncTimeout() throws IOException {
+    TestNode a = start(cluster.node("a"), 0);
+    TestNode b = start(cluster.node("b"), 0, a);
+    Poll.until("a sees b", () -> a.sees("b"));
+    int port = b.at().port();
+    long unsent = a.membership.counters().unsent().sum();
+    b.kill();
+    Poll.until("a has failed to reconnect", () -> a.membership.counters().unsent().sum() > unsent);
+    int endlessSync = Integer.MAX_VALUE;
+    var profile = new DetectionProfile(500, 250, 3, 3, 250, 8, 3, 5_000, endlessSync, 2_000);
+    try (var again = TestNode.start(cluster, b.identity, directory, port, profile, a.at())) {
+      Poll.until("b sees a", () -> again.sees("a"));
+    }
+  }
+
+  @Test
   void aChangeOfMetadataReachesAll() throws IOException {
     List<TestNode> three = three();
     TestNode a = three.get(0);

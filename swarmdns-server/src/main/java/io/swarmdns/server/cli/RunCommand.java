@@ -1,7 +1,6 @@
 package io.swarmdns.server.cli;
 
 import io.swarmdns.cluster.storage.ClusterFiles;
-import io.swarmdns.gossip.channel.ChannelTls;
 import io.swarmdns.server.config.ConfigProblem;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.config.ConfigurationException;
@@ -72,8 +71,9 @@ public final class RunCommand implements Callable<Integer> {
     var configuration = Configuration.read(config, System.getenv());
     Logging.configure(configuration.log().level(), configuration.log().format());
     IoTransport.preload(); // Netty logs while it loads, so logging must be configured first.
-    if (new ClusterFiles(configuration.node().dataDirectory()).isMember()) {
-      ChannelTls.preload();
+    var files = new ClusterFiles(configuration.node().dataDirectory());
+    if (files.isMember()) {
+      MemberPreloader.start(files);
     }
     for (ConfigProblem problem : Configuration.unknownVariables(System.getenv())) {
       LOG.warn("{}", problem);
