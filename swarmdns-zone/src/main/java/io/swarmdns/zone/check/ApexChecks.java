@@ -46,7 +46,8 @@ final class ApexChecks {
           0,
           1,
           "the zone has no NS records at its apex",
-          "add an NS record for each name server of the zone; see RFC 1035 §5.2",
+          "add an NS record for each name server of the zone (RFC 1035 §5.2); an import can also"
+              + " use the name servers of swarmctl zone defaults --ns NAME",
           true);
     }
     long parameters = apex.rrset(RrType.NSEC3PARAM);

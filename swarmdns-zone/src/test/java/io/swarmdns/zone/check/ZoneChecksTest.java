@@ -292,7 +292,7 @@ class ZoneChecksTest {
             "zone: error: example.: the zone has no SOA record at"
                 + " its apex (check $ORIGIN and the zone name)",
             "zone: error: example.: the zone has no NS records at its apex (add an NS"
-                + " record for each name server of the zone; see RFC 1035 §5.2)"),
+                + " record for each name server of the zone (RFC 1035 §5.2); an import can also use the name servers of swarmctl zone defaults --ns NAME)"),
         problems("a 60 A 192.0.2.1\n"));
   }
 
@@ -477,7 +477,7 @@ class ZoneChecksTest {
             origin,
             List.of(
                 "example.: the zone has no NS records at its apex (add an NS record"
-                    + " for each name server of the zone; see RFC 1035 §5.2)")),
+                    + " for each name server of the zone (RFC 1035 §5.2); an import can also use the name servers of swarmctl zone defaults --ns NAME)")),
         store.commit(List.of(new ZoneChange.Edit(origin, withoutNs))));
   }
 
