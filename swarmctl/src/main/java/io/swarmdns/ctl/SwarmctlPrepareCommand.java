@@ -12,6 +12,7 @@ import java.io.Reader;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -65,10 +66,13 @@ final class SwarmctlPrepareCommand implements Callable<Integer> {
       }
       var tls = Map.of("SWARMCTL_SERVER", address, "SWARMCTL_IDENTITY", identity.toString());
       train(directory, tls, "status");
+      var passphrase = Map.of("SWARMDNS_PASSPHRASE", "only for the training run");
+      train(directory, passphrase, "backup", "keygen", directory.resolve("recipient").toString());
     } finally {
       node.destroy();
-      Files.deleteIfExists(identity);
-      Files.deleteIfExists(socket);
+      for (var file : List.of("identity.pem", "admin.sock", "recipient.key", "recipient.pub")) {
+        Files.deleteIfExists(directory.resolve(file));
+      }
       Files.deleteIfExists(directory);
     }
     return 0;
