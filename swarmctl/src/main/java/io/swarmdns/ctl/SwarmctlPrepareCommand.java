@@ -1,9 +1,5 @@
 package io.swarmdns.ctl;
 
-import com.google.protobuf.ByteString;
-import io.swarmdns.backup.keys.BackupIdentity;
-import io.swarmdns.backup.keys.IdentityFile;
-import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.ctl.command.ProcessContext;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.CommandFailure;
@@ -16,8 +12,6 @@ import java.io.Reader;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -71,7 +65,6 @@ final class SwarmctlPrepareCommand implements Callable<Integer> {
       }
       var tls = Map.of("SWARMCTL_SERVER", address, "SWARMCTL_IDENTITY", identity.toString());
       train(directory, tls, "status");
-      trainBackupKeys();
     } finally {
       node.destroy();
       Files.deleteIfExists(identity);
@@ -79,19 +72,6 @@ final class SwarmctlPrepareCommand implements Callable<Integer> {
       Files.deleteIfExists(directory);
     }
     return 0;
-  }
-
-  /// Runs the cryptography of `backup restore`, because the stub node has no backups.
-  private static void trainBackupKeys() throws IOException {
-    var random = new SecureRandom();
-    byte[] secret = new byte[32];
-    char[] passphrase = "training".toCharArray();
-    var signer = new PointSigner(ByteString.copyFrom(secret), secret);
-    var file = IdentityFile.write(BackupIdentity.create(signer.keys(), random), passphrase, random);
-    var identity = IdentityFile.read(file, passphrase);
-    var _ = identity.unwrap(List.of(identity.recipient().wrap(secret, secret)), secret);
-    var signed = signer.sign(PointSigner.Kind.KEY, secret);
-    var _ = PointSigner.isSignedBy(identity.signer(), PointSigner.Kind.KEY, signed);
   }
 
   private static Process startNode(Path socket, Path identity) throws IOException {

@@ -139,8 +139,12 @@ public final class CommitBench extends ClusterBenchCommand {
   }
 
   private void measurePeers(Path home) throws IOException, InterruptedException {
-    powerDns = PeerEditRates.powerDns(home, bench, writers, seconds);
-    knot = PeerEditRates.knot(home, bench, writers, seconds);
+    if (firstOnly) {
+      writers = List.of(1); // The first changes are compared only with one writer of etcd.
+    } else {
+      powerDns = PeerEditRates.powerDns(home, bench, writers, seconds);
+      knot = PeerEditRates.knot(home, bench, writers, seconds);
+    }
     EtcdCluster.ETCD.missing().ifPresent(System.out::println);
     if (EtcdCluster.ETCD.find().isPresent()) {
       ExternalCommand.run(EtcdCluster.ETCD.path(), "--version")
