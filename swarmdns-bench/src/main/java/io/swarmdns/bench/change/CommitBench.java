@@ -86,7 +86,9 @@ public final class CommitBench extends ClusterBenchCommand {
       description = "finally wait this long, and measure PATCH requests again")
   int idleMinutes;
 
-  @Option(names = "--first-only", description = "measure only the first changes of one writer")
+  @Option(
+      names = "--first-only",
+      description = "measure only the first changes of one writer, beside etcd; replaces --writers")
   boolean firstOnly;
 
   private double syncMillis;
