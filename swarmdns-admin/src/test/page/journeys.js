@@ -8,6 +8,7 @@ import "./steering-journeys.js";
 import "./view-journeys.js";
 import "./traffic-journeys.js";
 import "./guard-journeys.js";
+import "./timed-journeys.js";
 import "./settings-journeys.js";
 import "./site-journeys.js";
 

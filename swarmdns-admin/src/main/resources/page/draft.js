@@ -136,6 +136,24 @@ export class Draft {
       zones: [{ origin, operations: { operations: patches.map((patch) => ({ patch })) } }],
     };
   }
+
+  /** Builds the changeset of a timed change, which can only add and remove served records. */
+  async timedChangeset(zone, loaded) {
+    const rows = [...this.changes.values()];
+    if (
+      rows.some(
+        ({ was, now }) => was?.disabled || now?.disabled || (now && (now.comment || "") !== (was?.comment ?? "")),
+      )
+    )
+      throw new Error("Comments and disabled records cannot be changed later or temporarily. Commit them separately.");
+    const rrset = ({ owner, type, data }) => ({ owner, type, records: [data] });
+    const operations = [
+      ...rows.filter(({ was }) => was).map(({ was }) => ({ remove_records: rrset(was) })),
+      ...rows.filter(({ now }) => now).map(({ now }) => ({ add: { ...rrset(now), ttl_seconds: now.ttl } })),
+    ];
+    const { preconditions } = await this.changeset(zone, loaded, "");
+    return { preconditions, zones: [{ origin: zone.origin, operations: { operations } }] };
+  }
 }
 
 function addition(now, serial) {

@@ -8,6 +8,7 @@ import { effectFields, effectNotes, listedEffects, overrides } from "./guards.js
 import { RecordForm } from "./record-form.js";
 import { hiddenRow, recordRow, state } from "./record-row.js";
 import { difference } from "./review.js";
+import { schedule, TimedChanges } from "./timed-changes.js";
 import { count, problemText, relative } from "./words.js";
 
 const BAR_EFFECTS_MAX = 3;
@@ -16,6 +17,7 @@ export class Records {
   body = h("tbody");
   bar = h("div.draft", { role: "status" });
   findings = new Findings(() => this.#draw());
+  timedChanges;
   #draft;
   #zone;
   #rrsets = [];
@@ -31,12 +33,14 @@ export class Records {
   constructor(origin, reload) {
     this.#draft = Draft.of(origin);
     this.#reload = reload;
+    this.timedChanges = new TimedChanges(origin, (answer) => reload().then(() => this.committed(answer)));
   }
 
   show({ zone, rrsets }, isEditable) {
     this.#zone = zone;
     this.#rrsets = rrsets;
     this.#isEditable = isEditable;
+    this.timedChanges.show(isEditable);
     this.#draw();
     if (!this.#isCommitting) this.#check();
   }
@@ -176,7 +180,10 @@ export class Records {
         return recordRow(
           row,
           this.#zone.origin,
-          state(row) ? hints(row) : row.was && this.findings.hints(row.was),
+          [
+            this.timedChanges.tags(row.now ?? row.was),
+            state(row) ? hints(row) : row.was && this.findings.hints(row.was),
+          ],
           this.#isEditable ? actions : undefined,
         );
       }),
@@ -207,6 +214,7 @@ export class Records {
         h(
           "span.push",
           button("Discard", () => this.#clear(this.#draft.changes)),
+          button("Later or temporarily", () => this.afterEditor(() => this.#schedule())),
           button("Commit", () => this.commit(), "main"),
         ),
       );
@@ -253,6 +261,16 @@ export class Records {
       this.committed(answer, millis);
     }
     this.#isCommitting = false;
+  }
+
+  async #schedule() {
+    const sent = new Map(this.#draft.changes);
+    schedule(await this.#draft.timedChangeset(this.#zone, this.#rrsets), async (answer) => {
+      this.#checks++;
+      this.#clear(sent);
+      await this.#reload();
+      this.committed(answer);
+    });
   }
 
   /** Shows for five seconds which nodes serve the committed change. */

@@ -72,7 +72,7 @@ class ZoneView {
 
   async load() {
     const turn = ++this.#loads;
-    const content = await this.#list.load();
+    const [content] = await Promise.all([this.#list.load(), this.#records.timedChanges.load()]);
     if (turn !== this.#loads) return;
     const { zone } = content;
     const isEditable = mayEdit() && !source(zone);
@@ -135,6 +135,7 @@ class ZoneView {
         "div.two",
         h(
           "div",
+          this.#records.timedChanges.element,
           h("div.tools", this.#list.tools, this.#bulk, jump),
           this.#list.coverage,
           table,

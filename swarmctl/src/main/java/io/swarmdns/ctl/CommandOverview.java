@@ -10,7 +10,7 @@ import picocli.CommandLine;
 final class CommandOverview {
   private static final List<Task> TASKS =
       List.of(
-          new Task("Zones and records", "zone record view dnssec"),
+          new Task("Zones and records", "zone record change view dnssec"),
           new Task("Files and migration", "apply diff export import-config"),
           new Task("Monitoring", "status doctor watch stats tail audit"),
           new Task("Traffic steering", "pool steering explain"),

@@ -4,6 +4,7 @@ import io.swarmdns.ctl.admin.AdminCommand;
 import io.swarmdns.ctl.backup.BackupCommand;
 import io.swarmdns.ctl.catalog.CatalogCommand;
 import io.swarmdns.ctl.certificate.CertificateCommand;
+import io.swarmdns.ctl.change.ChangeCommand;
 import io.swarmdns.ctl.command.CommandGroup;
 import io.swarmdns.ctl.command.ConnectionOptions;
 import io.swarmdns.ctl.command.OutputOptions;
@@ -100,6 +101,7 @@ public final class Main extends CommandGroup implements RootCommand {
     return List.of(
         ZoneCommand.class,
         RecordCommand.class,
+        ChangeCommand.class,
         ApplyCommand.class,
         DiffCommand.class,
         ExportCommand.class,

@@ -17,6 +17,8 @@ import io.swarmdns.admin.guard.ProtectionHandler;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.OperationTable;
 import io.swarmdns.admin.rpc.ZoneRouting;
+import io.swarmdns.admin.timed.TimedChangeHandler;
+import io.swarmdns.admin.timed.TimedChangeListHandler;
 import io.swarmdns.admin.xfr.CatalogHandler;
 import io.swarmdns.admin.xfr.FollowFileHandler;
 import io.swarmdns.admin.xfr.PrimaryServerHandler;
@@ -39,6 +41,7 @@ import io.swarmdns.proto.CheckSigningRequest;
 import io.swarmdns.proto.CheckZoneRequest;
 import io.swarmdns.proto.CompareZoneRequest;
 import io.swarmdns.proto.DiffRequest;
+import io.swarmdns.proto.EndTimedChangeRequest;
 import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.MoveZoneRequest;
 import io.swarmdns.proto.ProtectionChange;
@@ -57,6 +60,7 @@ record ZoneAdminOperations(
   void addAll(ZoneMoveHandler moves) {
     addZoneQueries();
     addZoneChanges(moves);
+    addTimedChanges();
     addGuards();
     addPrimaryServers();
     addSecondaryServers();
@@ -164,6 +168,23 @@ record ZoneAdminOperations(
         .httpAt("POST zones/{zone}/release");
     rows.unary(AdminGrpc.getPlanReleaseMethod(), EDIT, releases::plan)
         .httpAt("POST zones/{zone}/release");
+  }
+
+  private void addTimedChanges() {
+    var timed = new TimedChangeHandler(context, groups);
+    rows.streaming(AdminGrpc.getCreateTimedChangeMethod(), EDIT, timed::create)
+        .routeByGroup((locator, request) -> ZoneRouting.groupOfEdit(locator, request.getEdit()))
+        .httpAt("POST timed-changes");
+    rows.streaming(AdminGrpc.getPlanTimedChangeMethod(), EDIT, timed::plan)
+        .routeByGroup((locator, request) -> ZoneRouting.groupOfEdit(locator, request.getEdit()))
+        .httpAt("POST timed-changes");
+    rows.streaming(AdminGrpc.getEndTimedChangeMethod(), EDIT, timed::end)
+        .routeByZone(EndTimedChangeRequest::getOrigin)
+        .httpAt("POST zones/{zone}/timed-changes/{id}/cancel");
+    var list = new TimedChangeListHandler(context, groups);
+    rows.streaming(AdminGrpc.getListTimedChangesMethod(), READ, list::list)
+        .forwardable()
+        .httpAt("GET timed-changes");
   }
 
   private void addGuards() {

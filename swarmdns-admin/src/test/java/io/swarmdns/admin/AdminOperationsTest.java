@@ -16,6 +16,7 @@ import io.swarmdns.admin.http.own.AdminRoutes;
 import io.swarmdns.admin.http.own.BrowseRoutes;
 import io.swarmdns.admin.http.own.ChangeRoutes;
 import io.swarmdns.admin.http.own.SteeringRoutes;
+import io.swarmdns.admin.http.own.TimedChangeRoutes;
 import io.swarmdns.admin.http.pdns.PowerDnsRoutes;
 import io.swarmdns.admin.rpc.AdminOperation;
 import io.swarmdns.admin.rpc.OperationTable;
@@ -92,6 +93,7 @@ class AdminOperationsTest {
         Stream.of(
                 new PowerDnsRoutes("1", () -> "", Optional.empty()).all(),
                 ChangeRoutes.routes(),
+                TimedChangeRoutes.routes(),
                 BrowseRoutes.routes(),
                 SteeringRoutes.routes())
             .flatMap(List::stream)

@@ -161,7 +161,8 @@ class ZoneRestoreTest {
                 AUTOMATIC_PTR ->
                 true;
             // These need jobs or a large policy, and LifeCycleModelTest restores them.
-            case HEALTHY, VARIANT_SIGNATURES, PLAN_PARTS, NO_ADDRESSES, FIXED_FAMILY -> false;
+            case HEALTHY, VARIANT_SIGNATURES, PLAN_PARTS, NO_ADDRESSES, FIXED_FAMILY, TIMED ->
+                false;
           };
       assertEquals(
           isExpected,

@@ -23,6 +23,14 @@ public interface NodeClock extends InstantSource {
     return trustedMillis().isEmpty();
   }
 
+  /// Returns the time that the clocks of most reachable nodes have reached, so that one clock that
+  /// is ahead has no effect. May block for a few seconds.
+  ///
+  /// @return empty if fewer than `clocksMin` clocks, including this one, can be read
+  default OptionalLong majorityMillis(int clocksMin) {
+    return OptionalLong.of(millis());
+  }
+
   /// Returns the clock for intervals inside this process. Its readings must not be stored.
   default InstantSource monotonic() {
     return this;

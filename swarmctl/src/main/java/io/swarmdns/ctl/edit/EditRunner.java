@@ -16,6 +16,7 @@ import io.swarmdns.proto.NodeLive;
 import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.TextProblem;
+import io.swarmdns.proto.TimedChangeInfo;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneSerial;
 import java.util.HashSet;
@@ -38,6 +39,7 @@ public final class EditRunner implements EditSubmitter.Listener {
   private boolean changedNothing;
   private Refused.Kind refusal = Refused.Kind.KIND_UNSPECIFIED;
   private String bulkZone = "";
+  private Optional<TimedChangeOutput> timedChange = Optional.empty();
 
   /// @param file the source file of the edit, for error locations; empty if there is none
   public EditRunner(CommandSession session, EditOptions options, String file) {
@@ -74,6 +76,7 @@ public final class EditRunner implements EditSubmitter.Listener {
     if (!undeletes && outcome instanceof SubmissionResult.Done(Committed committed, var _)) {
       new EditDiffPrinter(session).print(committed);
     }
+    timedChange.ifPresent(change -> change.printCreated(session));
     return finish(outcome, call.requestId());
   }
 
@@ -86,7 +89,10 @@ public final class EditRunner implements EditSubmitter.Listener {
   /// Reports the outcome of a single edit and returns the exit code. If the output format is JSON,
   /// the outcome is also printed as a JSON object.
   public ExitCode finish(SubmissionResult outcome, RequestId id) {
-    session.printJson(json -> fields(json, outcome, id));
+    session.printJson(json -> {
+      fields(json, outcome, id);
+      timedChange.ifPresent(change -> change.fields(json));
+    });
     return report(outcome, id);
   }
 
@@ -247,6 +253,11 @@ public final class EditRunner implements EditSubmitter.Listener {
                 .formatted(progress.getBytesReceived(), progress.getRecords());
     session.terminal().err().print("\r" + line + "\u001b[K\r");
     session.terminal().err().flush();
+  }
+
+  @Override
+  public void timedChange(TimedChangeInfo change) {
+    timedChange = Optional.of(new TimedChangeOutput(change));
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.ImportProgress;
 import io.swarmdns.proto.NodeLive;
 import io.swarmdns.proto.Refused;
+import io.swarmdns.proto.TimedChangeInfo;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -178,6 +179,7 @@ final class EditSubmitter {
           backoff.renew();
           listener.importing(message.getImporting());
         }
+        case TIMED_CHANGE -> listener.timedChange(message.getTimedChange());
         case UNKNOWN -> {
           isOutcomeUnknown = true;
           anyNodeReachable = true;
@@ -269,6 +271,8 @@ final class EditSubmitter {
     void nodeStatus(NodeLive node);
 
     void importing(ImportProgress progress);
+
+    void timedChange(TimedChangeInfo change);
 
     /// Reports that a round of attempts failed and the edit will be retried.
     void retrying(String why);

@@ -76,6 +76,10 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
     if (summary.getLinesLeftOut()) {
       session.print("... further lines are omitted");
     }
+    if (summary.hasTimedChange()) {
+      session.print("timetable:");
+      new TimedChangeOutput(summary.getTimedChange()).printTimetable(session);
+    }
     new EffectOutput(summary.getEffects()).print(session);
     return new ZoneChangePlan(summary, null, lines);
   }
@@ -93,9 +97,8 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
     if (unchanged(summary) && !summary.getFromBase()) {
       return summary.getOrigin()
           + " no changes"
-          + (summary.getContradictedRrsets() > 0
-              ? ", but dynamic RRsets differ from the file"
-              : "");
+          + (summary.getContradictedRrsets() > 0 ? ", but dynamic RRsets differ from the file" : "")
+          + (summary.getDeferredRrsets() > 0 ? ", but timed changes defer a part of the file" : "");
     }
     long added = summary.getRecordsAdded();
     String counts =
@@ -175,6 +178,12 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
         .field("changes_left_out", summary.getLinesLeftOut());
     if (summary.getContradictedRrsets() > 0) {
       json.field("contradicted_rrsets", summary.getContradictedRrsets());
+    }
+    if (summary.getDeferredRrsets() > 0) {
+      json.field("deferred_rrsets", summary.getDeferredRrsets());
+    }
+    if (summary.hasTimedChange()) {
+      new TimedChangeOutput(summary.getTimedChange()).fields(json);
     }
     if (summary.getFromBase()) {
       json.field("from_base", true);

@@ -2,6 +2,7 @@ package io.swarmdns.ctl.record;
 
 import io.swarmdns.convert.RecordComments;
 import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.edit.TimedChangeOutput;
 import io.swarmdns.ctl.edit.ZoneReader;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Listing;
@@ -12,6 +13,7 @@ import io.swarmdns.proto.RRsetComment;
 import io.swarmdns.proto.RRsetPatch;
 import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.proto.RecordEntry;
+import io.swarmdns.proto.TimedChangeInfo;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.text.RecordTexts;
 import io.swarmdns.zone.text.RecordTypes;
@@ -74,14 +76,40 @@ record AnnotatedRecord(String zone, NotedRRset rrset, String data, RRsetComment 
   /// Ends a listing, and adds the annotated records separately, because scripts take each listed
   /// record for a served one.
   static void appendTo(Listing<?> listing, CommandSession session, List<AnnotatedRecord> rows) {
-    if (rows.isEmpty()) {
+    appendTo(listing, session, rows, List.of());
+  }
+
+  static void appendTo(
+      Listing<?> listing,
+      CommandSession session,
+      List<AnnotatedRecord> rows,
+      List<TimedChangeInfo> timed) {
+    if (rows.isEmpty() && timed.isEmpty()) {
       listing.end();
       return;
     }
-    listing.endWith("annotations", json -> COLUMNS.array(json, "records", rows));
-    if (!session.isJson()) {
-      session.note("comments and disabled records:");
-      rows.forEach(row -> session.terminal().err().println("  " + Printable.of(row.text())));
+    listing.endWith(
+        "annotations",
+        json -> {
+          COLUMNS.array(json, "records", rows);
+          if (!timed.isEmpty()) {
+            TimedChangeOutput.COLUMNS.array(json, "timed_changes", timed);
+          }
+        });
+    printLines(
+        session,
+        "comments and disabled records:",
+        rows.stream().map(AnnotatedRecord::text).toList());
+    printLines(
+        session,
+        "timed changes:",
+        timed.stream().map(it -> new TimedChangeOutput(it).mark()).toList());
+  }
+
+  private static void printLines(CommandSession session, String heading, List<String> lines) {
+    if (!session.isJson() && !lines.isEmpty()) {
+      session.note(heading);
+      lines.forEach(line -> session.terminal().err().println("  " + Printable.of(line)));
     }
   }
 

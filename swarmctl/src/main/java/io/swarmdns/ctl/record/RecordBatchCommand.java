@@ -7,6 +7,7 @@ import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
+import io.swarmdns.ctl.edit.TimingOptions;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.typed.ShellWords;
@@ -51,6 +52,7 @@ final class RecordBatchCommand extends SwarmCommand {
 
   @Mixin private ZoneArgument zone = new ZoneArgument();
   @Mixin private EditOptions edit = new EditOptions();
+  @Mixin private final TimingOptions timing = new TimingOptions();
 
   @Parameters(
       index = "1",
@@ -67,6 +69,11 @@ final class RecordBatchCommand extends SwarmCommand {
     try (var input = StandardInput.read()) {
       return Files.readAllLines(input.file());
     }
+  }
+
+  @Override
+  protected void checkArguments() {
+    timing.check();
   }
 
   @Override
@@ -99,7 +106,8 @@ final class RecordBatchCommand extends SwarmCommand {
         ZoneEdit.newBuilder()
             .setOrigin(zone.id())
             .setOperations(Operations.newBuilder().addAllOperations(operations)));
-    return EditRunner.run(session, edit, changeset.build());
+    var call = timing.applyTo(new ChangesetCall(changeset.build(), edit.level()));
+    return new EditRunner(session, edit, "").run(call);
   }
 
   private static CommandLine parser(String verb) {
@@ -134,6 +142,10 @@ final class RecordBatchCommand extends SwarmCommand {
       if (command.isBulk()) {
         throw CommandFailure.usage(
             "--zones cannot be used in a batch, which changes a single zone");
+      }
+      if (command.isTimed()) {
+        throw CommandFailure.usage(
+            "--at and --for apply to the whole batch; put them on the command line");
       }
       if (command.hasViewOption()) {
         throw CommandFailure.usage("--view applies to the whole batch; put it on the command line");

@@ -10,12 +10,15 @@ import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.edit.ExportedRecord;
+import io.swarmdns.ctl.edit.TimedChangeReader;
+import io.swarmdns.ctl.edit.TimingOptions;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.stats.UsageOptions;
 import io.swarmdns.ctl.typed.ShellWords;
 import io.swarmdns.ctl.typed.TtlConverter;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.Operations;
@@ -24,6 +27,7 @@ import io.swarmdns.proto.RRsetKey;
 import io.swarmdns.proto.RRsetText;
 import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.proto.Refused;
+import io.swarmdns.proto.TimedChangeInfo;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.zone.input.NameInput;
 import io.swarmdns.zone.input.RdataInput;
@@ -79,7 +83,7 @@ public final class RecordCommand extends CommandGroup {
         "If OWNER is an IP address, the command lists the"
             + " records whose data contains that address, or in a reverse zone its PTR records.",
         "",
-        "Comments and disabled records follow on standard error, or in the JSON field annotations.",
+        "Comments, disabled records and timed changes follow on standard error, or in the JSON field annotations.",
         "",
         "Examples:",
         "  swarmctl record list example.org",
@@ -125,11 +129,38 @@ public final class RecordCommand extends CommandGroup {
         session,
         AnnotatedRecord.fetch(session, filter.zone(), selection)
             .filter(row -> row.data().toLowerCase(Locale.ROOT).contains(value))
-            .toList());
+            .toList(),
+        timedChanges(filter, request.getOwner()));
+  }
+
+  private List<TimedChangeInfo> timedChanges(RecordFilter filter, String owner)
+      throws InterruptedException {
+    var name = owner.isEmpty() ? "" : NameInput.absolute(owner, ZoneOrigins.origin(filter.zone()));
+    return new TimedChangeReader(session)
+            .affecting(
+                filter.zone(),
+                rrset ->
+                    (name.isEmpty() || name.equalsIgnoreCase(rrset.getOwner()))
+                        && (filter.type().isEmpty()
+                            || filter.type().equalsIgnoreCase(rrset.getType())))
+            .stream()
+            .filter(change ->
+                change.getLinesList().stream().anyMatch(line -> line.contains(filter.value())))
+            .toList();
+  }
+
+  /// A command that can be scheduled or temporary.
+  abstract static class TimedEditCommand extends RecordEditCommand {
+    @Mixin private final TimingOptions timing = new TimingOptions();
+
+    @Override
+    final TimingOptions timing() {
+      return timing;
+    }
   }
 
   /// A command that takes the data of an RRset and an optional TTL.
-  abstract static class RRsetEditCommand extends RecordEditCommand {
+  abstract static class RRsetEditCommand extends TimedEditCommand {
     @Option(
         names = "--ttl",
         paramLabel = "TTL",
@@ -187,7 +218,9 @@ public final class RecordCommand extends CommandGroup {
         "  swarmctl record set example.org www --ttl 5m",
         "  swarmctl record set example.org www POOL eu --ttl 30 --replace",
         "  swarmctl record set --zones '*' @ MX 10 mail.example.net.",
-        "  swarmctl record set example.org @ TXT \"v=spf1 mx -all\" --wait live"
+        "  swarmctl record set example.org @ TXT \"v=spf1 mx -all\" --wait live",
+        "  swarmctl record set example.org vpn A 192.0.2.9 --for 10m",
+        "  swarmctl record set example.org www A 192.0.2.9 --at 2027-03-01T22:00Z --lower-ttl 60"
       })
   static final class SetRecords extends RRsetEditCommand {
     private static final String REPLACE = "--replace";
@@ -302,7 +335,8 @@ public final class RecordCommand extends CommandGroup {
         "  swarmctl record add example.org @ MX 10 mail.example.net.",
         "  swarmctl record add example.org api 300 IN A 192.0.2.1",
         "  swarmctl record add 192.0.2.0/24 192.0.2.1 PTR api.example.org",
-        "  swarmctl record add example.org www AAAA 2001:db8::1 --comment \"dual stack\""
+        "  swarmctl record add example.org www AAAA 2001:db8::1 --comment \"dual stack\"",
+        "  swarmctl record add example.org @ TXT verify=abc --for 7d"
       })
   static final class AddRecords extends RRsetEditCommand {
     @Override
@@ -323,7 +357,7 @@ public final class RecordCommand extends CommandGroup {
         "  swarmctl record delete example.org www A             # all A records of www",
         "  swarmctl record delete example.org www               # all records of www"
       })
-  static final class DeleteRecords extends RecordEditCommand {
+  static final class DeleteRecords extends TimedEditCommand {
     @Option(names = "--must-exist", description = "Exit with code 3 if there is nothing to delete.")
     private boolean mustExist;
 

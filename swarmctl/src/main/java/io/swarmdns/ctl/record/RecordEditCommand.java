@@ -10,6 +10,7 @@ import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
+import io.swarmdns.ctl.edit.TimingOptions;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.typed.ZoneOrigins;
@@ -88,6 +89,11 @@ abstract class RecordEditCommand extends SwarmCommand {
       type = data.getFirst();
       data = List.copyOf(data.subList(1, data.size()));
     }
+    timing().check();
+    if (isTimed() && isBulk()) {
+      throw CommandFailure.usage(
+          "--at and --for apply to one zone, and cannot be used with --zones");
+    }
     checkRecordArguments();
   }
 
@@ -161,6 +167,15 @@ abstract class RecordEditCommand extends SwarmCommand {
     return zonesOption.isGiven();
   }
 
+  /// Returns the options of a command that can be timed. The others have none.
+  TimingOptions timing() {
+    return new TimingOptions();
+  }
+
+  final boolean isTimed() {
+    return timing().isGiven();
+  }
+
   final boolean hasViewOption() {
     return zone.view().isGiven();
   }
@@ -212,12 +227,15 @@ abstract class RecordEditCommand extends SwarmCommand {
     var report = new EditRunner(session, edit, "");
     var operations = operations(existing);
     try {
-      operations = withDisabledRecords(existing, operations);
+      // A timed change concerns only the served records.
+      operations = isTimed() ? operations : withDisabledRecords(existing, operations);
     } catch (CommandFailure e) {
       return report.finishUnsent(
           new ChangesetCall(changeset(existing, operations), edit.level()), e);
     }
-    var code = report.run(new ChangesetCall(changeset(existing, operations), edit.level()));
+    var code =
+        report.run(
+            timing().applyTo(new ChangesetCall(changeset(existing, operations), edit.level())));
     return afterEdit(existing, report, code);
   }
 

@@ -47,7 +47,16 @@ record ZoneForecast(List<ZoneFilePlan> plans) {
         .map(zones ->
             "dynamic RRsets contradict the files of "
                 + zones
-                + "; remove these RRsets from the files, or let the files win with --overwrite-dynamic");
+                + "; remove these RRsets from the files, or let the files win with --overwrite-dynamic")
+        .or(this::deferrals);
+  }
+
+  private Optional<String> deferrals() {
+    return zones(file -> file.plan().summary().getDeferredRrsets() > 0)
+        .map(zones ->
+            "timed changes defer parts of the files of "
+                + zones
+                + "; repeat the command after they have ended, or see swarmctl change list");
   }
 
   private Optional<String> zones(Predicate<ZoneFilePlan> test) {

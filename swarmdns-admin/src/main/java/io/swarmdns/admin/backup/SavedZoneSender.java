@@ -3,6 +3,8 @@ package io.swarmdns.admin.backup;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.restore.RecoverySerials;
 import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.timed.PermanentState;
+import io.swarmdns.authority.timed.TimedNotes;
 import io.swarmdns.gossip.channel.ResponseStream;
 import io.swarmdns.proto.SavedZonePiece;
 import io.swarmdns.zone.canonical.CanonicalZoneWriter;
@@ -19,6 +21,7 @@ import io.swarmdns.zone.store.ZoneResult;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.List;
 
 /// Sends a zone from a backup as a zone stream that is ready to be imported. Blocks.
 ///
@@ -74,6 +77,24 @@ record SavedZoneSender(
   }
 
   private ZoneVersion build(ZoneVersion zone, Dnssec dnssec) {
+    if (!as.equals(zone.id()) && !TimedNotes.changes(zone.notes()).isEmpty()) {
+      return buildPermanent(zone, dnssec);
+    }
+    return buildAsStored(zone, dnssec);
+  }
+
+  /// A copy has no timed changes, which would end its temporary states.
+  private ZoneVersion buildPermanent(ZoneVersion zone, Dnssec dnssec) {
+    var permanent = SavedZone.editedCopy(zone, List.of(), hasher);
+    try {
+      permanent = SavedZone.edited(permanent, PermanentState.changes(permanent, hasher), hasher);
+      return buildAsStored(permanent, dnssec);
+    } finally {
+      permanent.release();
+    }
+  }
+
+  private ZoneVersion buildAsStored(ZoneVersion zone, Dnssec dnssec) {
     return new SavedZone(zone, as)
         .build(
             (owner, type) ->

@@ -13,6 +13,7 @@ import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.Committed;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EditRequest;
+import io.swarmdns.proto.EndTimedChangeRequest;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.ImportRequest;
 import io.swarmdns.proto.LiveOutcome;
@@ -20,6 +21,8 @@ import io.swarmdns.proto.Operations;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.RRsetPatch;
 import io.swarmdns.proto.TextProblem;
+import io.swarmdns.proto.TimedEditRequest;
+import io.swarmdns.proto.Timing;
 import io.swarmdns.proto.Wait;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZonePlan;
@@ -59,6 +62,15 @@ public record ApiEditSubmitter(ApiCall call) {
     return outcome(call.admin().edit(request(changeset)));
   }
 
+  public ChangeResult commit(Changeset.Builder changeset, Timing timing) {
+    return outcome(call.admin().createTimedChange(request(changeset, timing)));
+  }
+
+  public ChangeResult endTimedChange(
+      EndTimedChangeRequest.Builder end, Changeset.Builder changeset) {
+    return outcome(call.admin().endTimedChange(end.setEdit(request(changeset)).build()));
+  }
+
   /// Waits until every live node has this node's settings. Call this before a step that depends on
   /// changed settings, because a node of the zone's placement group handles that step.
   public void awaitSettings() throws InterruptedException {
@@ -68,6 +80,14 @@ public record ApiEditSubmitter(ApiCall call) {
 
   public Iterator<PlanPiece> plan(Changeset.Builder changeset) {
     return call.admin().planEdit(request(changeset));
+  }
+
+  public Iterator<PlanPiece> plan(Changeset.Builder changeset, Timing timing) {
+    return call.admin().planTimedChange(request(changeset, timing));
+  }
+
+  private TimedEditRequest request(Changeset.Builder changeset, Timing timing) {
+    return TimedEditRequest.newBuilder().setEdit(request(changeset)).setTiming(timing).build();
   }
 
   /// Assembles the streamed pieces into one plan per zone.
@@ -145,6 +165,7 @@ public record ApiEditSubmitter(ApiCall call) {
   }
 
   private static ChangeResult outcome(Iterator<EditProgress> answers) {
+    var result = ChangeResult.newBuilder();
     var committed = Committed.getDefaultInstance();
     var live = LiveOutcome.getDefaultInstance();
     var warnings = new LinkedHashSet<TextProblem>();
@@ -152,6 +173,7 @@ public record ApiEditSubmitter(ApiCall call) {
       var progress = answers.next();
       switch (progress.getProgressCase()) {
         case COMMITTED -> committed = progress.getCommitted();
+        case TIMED_CHANGE -> result.setTimedChange(progress.getTimedChange());
         case LIVE -> live = progress.getLive();
         case IMPORTING -> warnings.addAll(progress.getImporting().getDiagnosticsList());
         case REFUSED -> throw ApiException.of(progress.getRefused());
@@ -164,10 +186,6 @@ public record ApiEditSubmitter(ApiCall call) {
         case NODE, PROGRESS_NOT_SET -> {}
       }
     }
-    return ChangeResult.newBuilder()
-        .setCommitted(committed)
-        .setLive(live)
-        .addAllWarnings(warnings)
-        .build();
+    return result.setCommitted(committed).setLive(live).addAllWarnings(warnings).build();
   }
 }

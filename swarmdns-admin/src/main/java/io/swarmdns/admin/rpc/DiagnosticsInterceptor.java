@@ -28,6 +28,7 @@ import io.swarmdns.proto.SigningCheck;
 import io.swarmdns.proto.SteeringExplanation;
 import io.swarmdns.proto.TargetDrains;
 import io.swarmdns.proto.TextProblem;
+import io.swarmdns.proto.TimedEditRequest;
 import io.swarmdns.proto.ViewInfo;
 import io.swarmdns.proto.ZoneKeyPairs;
 import io.swarmdns.proto.ZonePrivacyReply;
@@ -79,6 +80,7 @@ final class DiagnosticsInterceptor implements ServerInterceptor {
       case ImportRequest upload -> upload.getHeader().getOrigin();
       case EditRequest edit when edit.getChangeset().getZonesCount() == 1 ->
           edit.getChangeset().getZones(0).getOrigin();
+      case TimedEditRequest timed -> zoneOf(timed.getEdit());
       default -> {
         var origin = message.getDescriptorForType().findFieldByName("origin");
         yield origin != null && message.getField(origin) instanceof String text ? text : "";

@@ -6,6 +6,7 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.GossipNodeState;
 import io.swarmdns.admin.rpc.SettingsChanges;
+import io.swarmdns.admin.timed.TimedChangeLookup;
 import io.swarmdns.admin.zone.ZoneNotFound;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.PrimaryServerText;
@@ -87,6 +88,7 @@ public record FollowFileHandler(AdminContext context) {
               + zone
               + " 0");
     }
+    new TimedChangeLookup(context).requireNone(zone);
     return context.changeIfNeeded(actor, now -> followChange(now, zone, node));
   }
 

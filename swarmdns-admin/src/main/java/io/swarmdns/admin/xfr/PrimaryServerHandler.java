@@ -6,6 +6,7 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
+import io.swarmdns.admin.timed.TimedChangeLookup;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
 import io.swarmdns.admin.zone.ZoneNotFound;
 import io.swarmdns.authority.client.ServerAddress;
@@ -49,6 +50,9 @@ public record PrimaryServerHandler(AdminContext context) {
     var zone = actor.requireZone(request.getOrigin());
     var source = source(request).setGroup(group(zone, request));
     checkCreation(zone, request);
+    if (!request.getMustBeNew()) {
+      new TimedChangeLookup(context).requireNone(zone);
+    }
     if (request.getMustBeNew()) {
       var lifetimes = new ZoneLifetimes(context.rootGroup(), context.settings());
       var refused = lifetimes.prepareCreation(actor.author(), zone);

@@ -1,7 +1,12 @@
 package io.swarmdns.admin.zone;
 
+import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.Diagnostics;
+import io.swarmdns.authority.timed.TimedWarnings;
+import io.swarmdns.proto.Operation;
+import io.swarmdns.proto.RRsetKey;
 import io.swarmdns.proto.TextProblem;
+import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.zone.check.Finding;
 import io.swarmdns.zone.check.ZoneChecks;
 import io.swarmdns.zone.name.NameHash;
@@ -9,11 +14,13 @@ import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.RecordTypes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +72,47 @@ final class ChangeWarnings {
                 .setType("TXT")
                 .build())
         .forEach(problems::add);
+    problems.addAll(new TimedWarnings(after, hasher).of(all));
     return problems;
+  }
+
+  /// Returns the warnings about valid operations that have left a zone unchanged.
+  static List<TextProblem> ofNoEffect(ZoneStore store, ZoneEdit edit) {
+    var warnings = new LinkedHashSet<TextProblem>();
+    try (var zone = store.lease(Arguments.zone(edit.getOrigin())).orElse(null)) {
+      if (zone != null && !zone.get().notes().isEmpty()) {
+        var timed = new TimedWarnings(zone.get(), store.hasher());
+        for (var operation : edit.getOperations().getOperationsList()) {
+          var key = key(operation);
+          if (!key.getOwner().isEmpty()) {
+            var owner = Arguments.owner(key.getOwner(), zone.get().origin());
+            int type = key.getType().isEmpty() ? RrType.ANY : Arguments.type(key.getType());
+            warnings.addAll(timed.ofUnchanged(owner, type));
+          }
+        }
+      }
+    }
+    return List.copyOf(warnings);
+  }
+
+  private static RRsetKey key(Operation operation) {
+    return switch (operation.getOperationCase()) {
+      case SET -> key(operation.getSet().getOwner(), operation.getSet().getType());
+      case ADD -> key(operation.getAdd().getOwner(), operation.getAdd().getType());
+      case REMOVE_RECORDS ->
+          key(operation.getRemoveRecords().getOwner(), operation.getRemoveRecords().getType());
+      case PATCH ->
+          key(
+              operation.getPatch().getRrset().getOwner(),
+              operation.getPatch().getRrset().getType());
+      case REMOVE_RRSET -> operation.getRemoveRrset();
+      case REMOVE_NAME -> key(operation.getRemoveName(), "");
+      case PTR_SOURCES, RESET, OPERATION_NOT_SET -> RRsetKey.getDefaultInstance();
+    };
+  }
+
+  private static RRsetKey key(String owner, String type) {
+    return RRsetKey.newBuilder().setOwner(owner).setType(type).build();
   }
 
   /// Returns the warnings about the apex of a zone that a changeset creates or replaces.

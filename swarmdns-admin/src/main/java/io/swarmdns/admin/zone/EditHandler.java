@@ -155,10 +155,18 @@ public record EditHandler(
     sendOutcome(outcome, header.getWait(), header.getWaitMillis(), responses);
   }
 
-  void sendOutcome(
+  public void sendOutcome(
       EditOutcome outcome, EditRequest request, ResponseStream<EditProgress> responses) {
-    if (outcome instanceof EditOutcome.Committed) {
-      for (var warning : ChangesetExpansion.warnings(request, context.clusterSettings())) {
+    if (outcome instanceof EditOutcome.Committed committed) {
+      var warnings =
+          new ArrayList<>(ChangesetExpansion.warnings(request, context.clusterSettings()));
+      if (committed.zones().isEmpty()) {
+        request
+            .getChangeset()
+            .getZonesList()
+            .forEach(edit -> warnings.addAll(ChangeWarnings.ofNoEffect(group.store(), edit)));
+      }
+      for (var warning : warnings) {
         responses.send(EditReplies.of(ImportProgress.newBuilder().addWarnings(warning).build()));
       }
     }

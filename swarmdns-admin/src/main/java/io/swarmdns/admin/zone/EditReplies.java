@@ -11,7 +11,7 @@ import io.swarmdns.proto.Refused;
 import java.util.Optional;
 
 /// Builds the progress messages that edits, imports and undeletions send to the client.
-final class EditReplies {
+public final class EditReplies {
   private EditReplies() {}
 
   static EditProgress of(EditOutcome outcome) {
@@ -43,7 +43,7 @@ final class EditReplies {
 
   /// Ends an edit that was never submitted. A temporary failure is sent as a rejection, because the
   /// client would have to treat an UNAVAILABLE status as an unknown outcome.
-  static void fail(ResponseStream<EditProgress> responses, Status status) {
+  public static void fail(ResponseStream<EditProgress> responses, Status status) {
     if (status.getCode() == Status.Code.UNAVAILABLE) {
       responses.complete(noLeader(String.valueOf(status.getDescription())));
     } else {

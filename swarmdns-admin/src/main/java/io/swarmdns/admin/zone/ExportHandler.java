@@ -9,6 +9,7 @@ import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.authority.submit.RrsigLookup;
 import io.swarmdns.authority.submit.ZoneLocator;
+import io.swarmdns.authority.timed.PermanentState;
 import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.channel.ResponseStream;
 import io.swarmdns.proto.ExportRequest;
@@ -97,6 +98,13 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator locat
         request.getWithoutUpdates() && request.getDeclared()
             ? IgnorePatterns.stored(state.clusterSettings(), zone.id())
             : IgnorePatterns.none(zone.id());
+    if (request.getDeclared()) {
+      PermanentState.changes(zone, store.hasher()).stream()
+          .filter(change ->
+              !request.getWithoutUpdates()
+                  || !(change.byUpdate() || ignored.covers(change.owner(), change.type())))
+          .forEach(changes::add);
+    }
     if (request.getWithoutUpdates()) {
       var omitted = new OmittedRRsets(zone, ignored, store.hasher());
       changes.addAll(omitted.removals());

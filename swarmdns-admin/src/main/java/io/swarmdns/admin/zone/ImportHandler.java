@@ -192,7 +192,7 @@ public final class ImportHandler {
     }
     if (header.getZoneStream()) {
       context.requireLevel(FeatureLevel.ONE_HISTORY);
-      var scope = actor.require(header.getLost() ? Level.OWNER : Level.EDITOR).scope();
+      actor.require(header.getLost() ? Level.OWNER : Level.EDITOR);
       if (header.getOverlay()) {
         throw Arguments.invalid("the field 'overlay' does not apply to a zone stream");
       }
@@ -200,7 +200,7 @@ public final class ImportHandler {
         throw Arguments.invalid(
             "the field 'private' does not apply to a zone stream, which has its own privacy");
       }
-      return new SavedZoneSource(text, scope, handlers.group().state(), context.clock().instant());
+      return new SavedZoneSource(text, actor, handlers.group().state(), context.clock().instant());
     }
     if (header.getLost()) {
       throw Arguments.invalid("the field 'lost' requires 'zone_stream'");

@@ -1,6 +1,7 @@
 package io.swarmdns.admin.zone;
 
 import io.swarmdns.authority.submit.RrsigLookup;
+import io.swarmdns.authority.timed.TimedNotes;
 import io.swarmdns.gossip.channel.ResponseStream;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PlanSummary;
@@ -125,6 +126,11 @@ final class PlanBuilder {
         lines.addComment(sign, change.owner(), NoteKind.recordType(change.type()), "override");
         continue;
       }
+      if (NoteKind.TIMED.has(change.type())) {
+        addTimedChanges("-", change, change.before(), change.after());
+        addTimedChanges("+", change, change.after(), change.before());
+        continue;
+      }
       if (NoteKind.COMMENTS.has(change.type())) {
         comments.addTo(lines, change);
         continue;
@@ -137,6 +143,16 @@ final class PlanBuilder {
               : Set.<ByteBuffer>of();
       removed += addLines('-', change, from, kept, before, ofName);
       added += addLines('+', change, to, kept, after, ofName);
+    }
+  }
+
+  private void addTimedChanges(
+      String sign, RRsetChange change, @Nullable RRsetData note, @Nullable RRsetData other) {
+    var unchanged = TimedNotes.parts(change.owner(), change.type(), other);
+    for (var part : TimedNotes.parts(change.owner(), change.type(), note)) {
+      if (!unchanged.contains(part)) {
+        lines.addComment(sign, change.owner(), NoteKind.recordType(change.type()), part.toString());
+      }
     }
   }
 

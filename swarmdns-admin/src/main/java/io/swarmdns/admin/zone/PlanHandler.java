@@ -5,6 +5,7 @@ import io.swarmdns.admin.guard.NameLookups;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.HistoryAccess;
+import io.swarmdns.admin.zone.EditPlan.ZonePlan;
 import io.swarmdns.authority.edit.ChangesetRefused;
 import io.swarmdns.authority.edit.GuardedAuthors;
 import io.swarmdns.authority.settings.FeatureLevel;
@@ -58,15 +59,12 @@ public record PlanHandler(
   /// The record type that marks the name of a DHCP client (RFC 4701).
   private static final int DHCID = 49;
 
-  /// The summary and the diff for one zone.
-  private record ZonePlan(
-      PlanSummary.Builder summary, PlanBuilder lines, Supplier<List<TextProblem>> ofAliases) {
-    ZonePlan(PlanSummary.Builder summary, PlanBuilder lines) {
-      this(summary, lines, List::of);
-    }
+  public void planEdit(Actor actor, EditRequest request, ResponseStream<PlanPiece> responses)
+      throws InterruptedException {
+    plan(actor, request, (_, _, _) -> {}).send(responses);
   }
 
-  public void planEdit(Actor actor, EditRequest request, ResponseStream<PlanPiece> responses)
+  public EditPlan plan(Actor actor, EditRequest request, EditPlan.Observer observer)
       throws InterruptedException {
     var changeset = ChangesetExpansion.of(request, cluster.get()).getChangeset();
     var plans = new ArrayList<ZonePlan>();
@@ -88,33 +86,47 @@ public record PlanHandler(
                                 .forEach(result -> {
                                   plans.add(plan(result.zone(), result.value(), proposal));
                                   analyze(preview, proposal, result, effects);
+                                  observe(observer, proposal, result);
                                 })));
     if (refused.isPresent()) {
-      responses.complete(
-          PlanBuilder.refusal(
-              ZoneNotFound.withSuggestion(ofViews.context().locator(), refused.get())));
-      return;
+      var locator = ofViews.context().locator();
+      return new EditPlan(refused.map(it -> ZoneNotFound.withSuggestion(locator, it)), List.of());
     }
     for (var edit : changeset.getZonesList()) {
       var zone = Arguments.zone(edit.getOrigin());
       var found =
           plans.stream()
-              .filter(plan -> plan.summary.getOrigin().equals(zone.toString()))
+              .filter(plan -> plan.summary().getOrigin().equals(zone.toString()))
               .findFirst();
       if (found.isEmpty()) {
         plans.add(emptyPlan(zone));
+        plans.getLast().summary().addAllWarnings(ChangeWarnings.ofNoEffect(group.store(), edit));
       } else {
         new PrivateHistoryWarning(group.state(), cluster.get())
             .of(edit)
-            .ifPresent(found.get().summary::setWarning);
+            .ifPresent(found.get().summary()::setWarning);
       }
     }
     for (var plan : plans) {
-      plan.summary.setEffects(
-          effects.getOrDefault(plan.summary.getOrigin(), EffectPreview.Pending.NONE).complete());
-      plan.lines.send(plan.summary.addAllWarnings(plan.ofAliases.get()), responses);
+      plan.complete(
+          effects.getOrDefault(plan.summary().getOrigin(), EffectPreview.Pending.NONE).complete());
     }
-    responses.complete();
+    return new EditPlan(Optional.empty(), plans);
+  }
+
+  private void observe(EditPlan.Observer observer, Proposal proposal, InView<ZoneResult> result) {
+    if (result.value() instanceof ZoneResult.Edited edited) {
+      group
+          .store()
+          .inspect(
+              proposal,
+              result.zone(),
+              (before, after) ->
+                  observer.edited(
+                      Objects.requireNonNull(before),
+                      Objects.requireNonNull(after),
+                      edited.changes()));
+    }
   }
 
   private EffectPreview effectPreview(Actor actor, Changeset changeset, PlannedGuards planned) {
@@ -310,6 +322,7 @@ public record PlanHandler(
         .setPrivate(loaded.isMarkedPrivate())
         .setIsSigned(version.isSigned())
         .setContradictedRrsets(base.contradictedRRsets())
+        .setDeferredRrsets(base.deferredRRsets())
         .addAllSteering(steeringNames(version));
     if (base.isNew()) {
       summary

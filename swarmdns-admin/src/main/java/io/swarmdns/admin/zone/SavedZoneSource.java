@@ -1,9 +1,13 @@
 package io.swarmdns.admin.zone;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.swarmdns.authority.edit.ZoneScope;
+import io.swarmdns.admin.rpc.Actor;
+import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.submit.ZoneSource;
+import io.swarmdns.authority.timed.TimedChange;
+import io.swarmdns.authority.timed.TimedNotes;
+import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.RRsetComment;
 import io.swarmdns.zone.canonical.BadZoneStream;
 import io.swarmdns.zone.canonical.CanonicalZoneReader;
@@ -36,7 +40,7 @@ import java.util.function.LongConsumer;
 
 /// Loads an uploaded zone stream for a restore. The stream comes from a client, so it may contain
 /// only data that the client could also write with ordinary changes.
-record SavedZoneSource(ImportFile file, ZoneScope scope, GroupState state, Instant now)
+record SavedZoneSource(ImportFile file, Actor actor, GroupState state, Instant now)
     implements ZoneSource {
   @Override
   public LoadedZone load(ZoneId id, LongConsumer progress, IntUnaryOperator serial)
@@ -48,14 +52,16 @@ record SavedZoneSource(ImportFile file, ZoneScope scope, GroupState state, Insta
       zone = CanonicalZoneReader.read(in, state.hasher(), ImportFile.BYTES_MAX);
       progress.accept(file.bytes());
       check(id, zone);
-      var changes = limitToScope(zone, current == null ? ZoneNotes.NONE : current.get().notes());
+      var notes = current == null ? ZoneNotes.NONE : current.get().notes();
+      var changes = limitToScope(zone, notes);
+      changes.addAll(stopTimedChanges(zone, notes));
       changes.add(Soa.change(zone, serial.applyAsInt(zone.serial())).orElseThrow());
       zone = SavedZone.edited(zone, changes, state.hasher());
       if (zone.isOverlay() || state.isOverlay(id)) {
         zone = onCurrentBase(zone);
       }
       require(
-          !zone.isPrivate() || scope.allowsPrivate(id),
+          !zone.isPrivate() || actor.scope().allowsPrivate(id),
           "it is private, and the credential does not cover private zones");
       zone.retain();
       return new LoadedZone(Optional.of(zone), List.of(), problems);
@@ -106,7 +112,7 @@ record SavedZoneSource(ImportFile file, ZoneScope scope, GroupState state, Insta
     var changes = new ArrayList<RRsetChange>();
     for (var source : SourceRecord.in(zone)) {
       int mark = NoteKind.RESTRICTED.on(source.type());
-      if (!scope.all()
+      if (!actor.scope().all()
           && source.reach() == Reach.ANY
           && current.at(source.owner()).containsKey(mark)) {
         changes.add(new RRsetChange(source.owner(), mark, null, SourceRecord.RESTRICTED));
@@ -115,10 +121,36 @@ record SavedZoneSource(ImportFile file, ZoneScope scope, GroupState state, Insta
     int type = AutomaticPtrs.SOURCES;
     var forward = zone.notes().at(zone.origin()).get(type);
     if (forward != null && !forward.equals(current.at(zone.origin()).get(type))) {
-      var limited = RRsetData.of(type, 0, scope.limitPtrSources(forward.records()));
+      var limited = RRsetData.of(type, 0, actor.scope().limitPtrSources(forward.records()));
       changes.add(new RRsetChange(zone.origin(), type, forward, limited));
     }
     return changes;
+  }
+
+  private List<RRsetChange> stopTimedChanges(ZoneVersion zone, ZoneNotes current) {
+    var changes = new ArrayList<RRsetChange>();
+    zone.notes()
+        .forEach((owner, type, note) -> {
+          if (NoteKind.TIMED.has(type)) {
+            require(
+                state.featureLevel() >= FeatureLevel.TIMED_CHANGES,
+                "it has timed changes, which are not supported by every node; upgrade all nodes first");
+            TimedNotes.validate(owner, type, note);
+            var restored = new RRsetChange(owner, type, note, note);
+            changes.add(TimedNotes.returning(restored, current, this::stopReason));
+          }
+        });
+    return changes;
+  }
+
+  /// A timed change runs in the name of its author, which only an owner may choose.
+  private Optional<String> stopReason(TimedChange change) {
+    if (change.dueMillis() <= now.toEpochMilli()) {
+      return Optional.of(TimedChange.OVERDUE_AFTER_RESTORE);
+    }
+    return actor.level() == Level.OWNER
+        ? Optional.empty()
+        : Optional.of("the zone was restored by " + actor.author() + ", who is not an owner");
   }
 
   /// Applies the zone's overrides to the current base zone, in exchange for the caller's reference.
@@ -133,7 +165,9 @@ record SavedZoneSource(ImportFile file, ZoneScope scope, GroupState state, Insta
                 new IllegalArgumentException(
                     "an overlay needs its base zone in the same placement group; restore the base zone first"))) {
       require(
-          state.has(zone.id()) || !base.get().isPrivate() || scope.allowsPrivate(base.get().id()),
+          state.has(zone.id())
+              || !base.get().isPrivate()
+              || actor.scope().allowsPrivate(base.get().id()),
           "the credential does not cover its base zone");
       var builder = new OverlayBuilder(base.get(), zone, state.hasher());
       var overlay =

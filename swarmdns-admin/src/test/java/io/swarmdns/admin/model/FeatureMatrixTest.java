@@ -122,6 +122,9 @@ class FeatureMatrixTest {
           RENAME,
           ROLL_BACK,
           UNDO,
+          CREATE_TIMED,
+          OVERWRITE_TIMED,
+          END_TIMED,
           IMPORT_FILE,
           EXPORT_AND_IMPORT,
           SET_TTLS ->

@@ -56,6 +56,7 @@ enum FeaturedZone {
     if (zone.equals(Model.BASE)) {
       actions.add(step -> ClusterOperations.toggleDrain(step, zone, "203.0.113.1"));
     }
+    actions.add(step -> addTimedChanges(step, zone));
     actions.add(ZoneOperations::addOwnSettings);
     actions.add(GuardOperations::toggleProtection);
     actions.add(step -> GuardOperations.toggleLock(step, zone, first));
@@ -147,6 +148,18 @@ enum FeaturedZone {
     RecordOperations.submit(
         step, zone, List.of("set {" + RecordOperations.rrset(key, Set.of(data)) + "}"));
     step.at.caller = new Caller.LocalOwner();
+  }
+
+  /// Adds a temporary record, and a switch of an existing RRset.
+  private static void addTimedChanges(Step step, String zone) {
+    var owners = TimedOperations.owners(zone);
+    TimedOperations.create(step, zone, owners.getFirst(), "add", 0, 1);
+    TimedOperations.write(
+        step,
+        zone,
+        owners.getLast(),
+        new ModelTimedChange.Data(ModelTimedChange.TTL, Set.of("old")));
+    TimedOperations.create(step, zone, owners.getLast(), "set", 1, 0);
   }
 
   private static void addAutomaticPtrs(Step step) throws Exception {

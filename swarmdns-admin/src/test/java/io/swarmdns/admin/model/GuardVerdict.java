@@ -44,7 +44,8 @@ final class GuardVerdict {
         compareAnswers(key);
       }
     }
-    if (deletions > 0 && before.guardedDeletions + deletions > DELETIONS_ALLOWED) {
+    int deletionsMax = deletions + before.timedRRsets;
+    if (deletionsMax > 0 && before.guardedDeletions + deletionsMax > DELETIONS_ALLOWED) {
       possible.add(ModelProtection.MASS_DELETION);
     }
     var protection = before.zone(id).protection;

@@ -67,6 +67,9 @@ final class Model {
   /// An upper bound for the deletions that the guard mass-deletion has counted in any zone.
   int guardedDeletions;
 
+  /// The number of RRsets at the names of timed changes, in all zones.
+  int timedRRsets;
+
   /// A kind of client, with its IPv4 address.
   enum Client {
     OUTSIDE(0xc6336401),
@@ -109,6 +112,7 @@ final class Model {
     copy.hasMember = hasMember;
     copy.downTarget = downTarget;
     copy.guardedDeletions = guardedDeletions;
+    copy.timedRRsets = timedRRsets;
     return copy;
   }
 

@@ -48,6 +48,7 @@ import org.xbill.DNS.Type;
 
 /// Compares an idle cluster with the model.
 final class ModelChecks {
+  final TimedChecks timed;
   private final ModelCluster cluster;
   private final Map<String, IxfrConsumer> consumers = new HashMap<>();
   private final Map<String, VersionStamp> checked = new HashMap<>();
@@ -61,12 +62,14 @@ final class ModelChecks {
 
   ModelChecks(ModelCluster cluster) {
     this.cluster = cluster;
+    timed = new TimedChecks(cluster);
   }
 
   void check(Model model) throws Exception {
     checkReplicas();
     cluster.settings().all().forEach(setting -> seen.add(setting.getKey().getKind()));
     SettingChecks.check(model, cluster.settings());
+    timed.check(model);
     checked.keySet().retainAll(model.zones.keySet());
     consumers
         .keySet()
@@ -221,7 +224,7 @@ final class ModelChecks {
     var overrides = new TreeSet<RRsetKey>();
     var expected = new TreeMap<RRsetKey, ModelRRset>();
     for (var rrset : read(id)) {
-      if (!Set.of("SOA", "NS").contains(rrset.getType())) {
+      if (!Set.of("SOA", "NS").contains(rrset.getType()) && !isTimed(rrset.getOwner())) {
         actual.put(key(rrset.getOwner(), rrset.getType()), convert(rrset, version));
       }
     }
@@ -235,7 +238,7 @@ final class ModelChecks {
                   Arrays.stream(NoteKind.values())
                       .filter(kind -> kind.has(type))
                       .forEach(seen::add);
-                  if (NoteKind.OVERRIDE.has(type)) {
+                  if (NoteKind.OVERRIDE.has(type) && !isTimed(owner.toString())) {
                     overrides.add(
                         key(owner.toString(), RecordTypes.name(NoteKind.recordType(type))));
                   }
@@ -255,6 +258,11 @@ final class ModelChecks {
         zone.ptrSources,
         AutomaticPtrs.sources(version).stream().map(ZoneId::toString).collect(Collectors.toSet()),
         "the forward zones of " + id);
+  }
+
+  /// [TimedChecks] covers these names.
+  private static boolean isTimed(String owner) {
+    return owner.startsWith("timed");
   }
 
   private static RRsetKey key(String owner, String type) {

@@ -39,6 +39,9 @@ final class ModelCluster implements AutoCloseable {
   /// Longer than the batching delays and polling intervals of the jobs.
   private static final long ROUND_MILLIS = 2_500;
 
+  /// The time after a full hour of the run at which the operations take place.
+  static final long REST_MILLIS = 60_000;
+
   private static final int QUIET_ROUNDS = 2;
   private static final int ROUNDS_MAX = 40;
 
@@ -49,6 +52,7 @@ final class ModelCluster implements AutoCloseable {
   private final AtomicLong clockMillis = new AtomicLong();
   private final Map<String, ModelNode> nodes = new TreeMap<>();
   private final Map<String, Path> statisticsFiles = new HashMap<>();
+  private final long firstHourMillis = System.currentTimeMillis() - REST_MILLIS;
   private TestCluster shared;
   private final boolean ownsPrimary;
   private long primarySerial;
@@ -170,6 +174,17 @@ final class ModelCluster implements AutoCloseable {
   long nextPrimarySerial() {
     primarySerial += 1_000_000;
     return primarySerial;
+  }
+
+  /// Returns the start of the current hour of the run, or of a later one.
+  long hour(int later) {
+    long hours =
+        (holder().node.context.clock().millis() - firstHourMillis) / ModelTimedChange.HOUR_MILLIS;
+    return firstHourMillis + (hours + later) * ModelTimedChange.HOUR_MILLIS;
+  }
+
+  void advanceTo(long millis) {
+    clockMillis.addAndGet(millis - holder().node.context.clock().millis());
   }
 
   /// Advances the time until the jobs commit nothing more.

@@ -29,6 +29,7 @@ import io.swarmdns.authority.settings.SteeringSettings;
 import io.swarmdns.authority.state.DeletedZoneSerials;
 import io.swarmdns.authority.state.SizeThresholds;
 import io.swarmdns.authority.steer.SteeringJob;
+import io.swarmdns.authority.timed.jobs.TimedChangeJob;
 import io.swarmdns.authority.xfrin.RefreshScheduler;
 import io.swarmdns.authority.xfrout.XfrResponder;
 import io.swarmdns.cluster.relay.RelayedQueryResponder;
@@ -72,6 +73,7 @@ import org.xbill.DNS.Section;
 final class ModelNode implements HealthView, AutoCloseable {
   final TestNode node;
   final JobScheduler scheduler;
+  final TimedChangeJob timedChanges;
   private final RelayedQueryResponder responder;
   private final List<Consumer<Set<Long>>> healthListeners = new CopyOnWriteArrayList<>();
   private volatile Map<Long, Boolean> health = Map.of();
@@ -130,6 +132,8 @@ final class ModelNode implements HealthView, AutoCloseable {
     node.aliases = Optional.of(aliases);
     new PtrJob(jobs, context.holderChannels()).start();
     new SteeringJob(jobs, this).start();
+    timedChanges = new TimedChangeJob(jobs, context.clock());
+    timedChanges.start();
     new InheritedSerialJob(jobs, _ -> {}).start();
   }
 

@@ -20,6 +20,11 @@ enum ModelOperation {
   SET_PTR_SOURCES(2, RecordOperations::setPtrSources),
   ROLL_BACK(4, RecordOperations::rollBack),
   UNDO(1, RecordOperations::undo),
+  CREATE_TIMED(5, TimedOperations::create),
+  OVERWRITE_TIMED(2, TimedOperations::overwrite),
+  END_TIMED(2, TimedOperations::end),
+  PASS_TIME(6, TimedOperations::passTime),
+
   CREATE(2, ZoneOperations::create),
   IMPORT_FILE(4, ZoneOperations::importFile),
   EXPORT_AND_IMPORT(1, ZoneOperations::exportAndImport),
@@ -79,7 +84,10 @@ enum ModelOperation {
           DRAW_GRANTS,
           ADD_OWN_SETTINGS,
           TOGGLE_PROTECTION,
-          TOGGLE_LOCK);
+          TOGGLE_LOCK,
+          CREATE_TIMED,
+          CREATE_TIMED,
+          CREATE_TIMED);
 
   private final int weight;
   final Action action;

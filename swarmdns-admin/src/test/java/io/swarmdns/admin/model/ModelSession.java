@@ -69,6 +69,7 @@ final class ModelSession implements AutoCloseable {
     }
     checks.seen.add(operation);
     model = step.model;
+    checks.timed.checkOperation(operation, model);
     settleAndCheck();
     step.prediction.ifPresent(Prediction::check);
     return true;

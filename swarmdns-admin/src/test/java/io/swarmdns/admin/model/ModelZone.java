@@ -15,6 +15,9 @@ final class ModelZone {
   /// In an overlay, only the overrides; an override without records hides an RRset.
   final Map<RRsetKey, ModelRRset> rrsets = new TreeMap<>();
 
+  /// The timed changes, by ID.
+  final Map<String, ModelTimedChange> timed = new TreeMap<>();
+
   Set<String> ptrSources = Set.of();
   int group;
   boolean isOverlay;
@@ -50,6 +53,7 @@ final class ModelZone {
   List<Object> features() {
     return List.of(
         Map.copyOf(rrsets),
+        Map.copyOf(timed),
         ptrSources,
         group,
         drains,
@@ -65,6 +69,8 @@ final class ModelZone {
   void copyContent(ModelZone other) {
     rrsets.clear();
     rrsets.putAll(other.rrsets);
+    timed.clear();
+    timed.putAll(other.timed);
     ptrSources = other.ptrSources;
   }
 

@@ -338,6 +338,8 @@ final class RecordOperations {
     step.isReverting = true;
     var later = zone.copy();
     zone.copyContent(earlier);
+    zone.timed.replaceAll(
+        (key, change) -> change.equals(later.timed.get(key)) ? change : change.held());
     zone.rrsets.replaceAll((key, rrset) ->
         rrset.withUpdateMark(later.get(key).withRecords(rrset.records()).byUpdate()));
   }

@@ -53,6 +53,9 @@ final class RestoreOperations {
     step.skipIf(zone.isOverlay && !saved.isOverlay);
     step.mustRefuseIf(zone.isSecondary || zone.isOverlay != saved.isOverlay);
     zone.copyContent(saved);
+    if (!as.equals(id)) {
+      zone.timed.clear();
+    }
     zone.rrsets.replaceAll((key, rrset) ->
         key.type().equals("ALIAS") && !as.equals(id)
             ? rrset.withRecords(Set.of(Model.TARGET + "." + as))

@@ -1,9 +1,11 @@
 package io.swarmdns.admin.model;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.model.ModelRRset.RRsetKey;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingStub;
 import io.swarmdns.proto.EndSigningRequest;
@@ -207,6 +209,15 @@ final class ZoneOperations {
     var verdict = new GuardVerdict(step.before, step.model, id);
     step.skipIf(verdict.mayRefuse(ModelProtection.MASS_DELETION));
     step.model.guardedDeletions += verdict.deletions();
+    if (!zone.timed.isEmpty()) {
+      var follow =
+          FollowPrimariesRequest.newBuilder()
+              .setOrigin(id)
+              .addAddresses(step.cluster.primary.address());
+      assertThrows(
+          StatusRuntimeException.class, () -> step.at.admin().followPrimaries(follow.build()));
+      TimedOperations.endAll(step, id);
+    }
     step.cluster.primary.serve(id, text(step, file, serial));
     if (zone.isSecondary) {
       step.call(AdminBlockingStub::refreshZone, ZoneRequest.class, "origin: '" + id + "'");

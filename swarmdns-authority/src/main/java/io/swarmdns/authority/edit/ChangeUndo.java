@@ -99,15 +99,19 @@ record ChangeUndo(GroupContents state, ZoneId zone) {
     for (var change : changes) {
       var step = later.get(key(change));
       if (step != null && data(step).stream().noneMatch(newer -> hasSameResult(newer, change))) {
+        boolean isTimed = changes.stream().anyMatch(each -> NoteKind.TIMED.has(each.type()));
         throw new ChangesetRefused(
             Refused.Kind.PRECONDITION,
             zone,
-            "%s %s was changed again by %s at serial %s: undo that change first"
+            "%s %s was changed again by %s at serial %s: %s"
                 .formatted(
                     change.owner(),
                     RecordTypes.name(NoteKind.recordType(change.type())),
                     step.getAuthor(),
-                    Integer.toUnsignedString(step.getAfter().getSerial())));
+                    Integer.toUnsignedString(step.getAfter().getSerial()),
+                    isTimed
+                        ? "to end a timed change, use swarmctl change cancel"
+                        : "undo that change first"));
       }
     }
   }

@@ -26,7 +26,9 @@ import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.OverlayBuilder;
 import io.swarmdns.zone.store.Placeholders;
 import io.swarmdns.zone.store.Precondition;
+import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.SourceRecord;
+import io.swarmdns.zone.store.UpdatedRRsets;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.ExportComments;
 import io.swarmdns.zone.text.Problem;
@@ -34,7 +36,9 @@ import io.swarmdns.zone.text.Problems;
 import io.swarmdns.zone.text.TextSource;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntBinaryOperator;
@@ -109,6 +113,9 @@ public final class ChangesetParser {
     }
     if (request.getDerivedCount() > 0) {
       return derived(request);
+    }
+    if (request.getTimedStepCount() > 0) {
+      return timedStep(request);
     }
     if (request.getDifferenceCount() > 0) {
       return difference(request);
@@ -213,6 +220,36 @@ public final class ChangesetParser {
     } catch (IllegalArgumentException e) {
       throw malformed(id.toString(), "invalid derived data: " + e.getMessage());
     }
+  }
+
+  private static EditRequest timedStep(SubmitRequest request) throws ChangesetRefused {
+    var id = zoneId(request.getChangeset().getZones(0).getOrigin());
+    List<RRsetChange> changes;
+    try {
+      changes = ZoneMessages.changes(request.getTimedStepList());
+    } catch (IllegalArgumentException e) {
+      throw malformed(id.toString(), "invalid step of a timed change: " + e.getMessage());
+    }
+    var preconditions = preconditions(request.getChangeset());
+    var dynamic = new HashSet<UpdatedRRsets.Key>();
+    for (var change : changes) {
+      preconditions.add(new InView<>(id, isUnchanged(id.origin(), change)));
+      if (change.byUpdate()) {
+        dynamic.add(new UpdatedRRsets.Key(change.owner(), change.type()));
+      }
+    }
+    var zone =
+        new ZoneEditRequest.Incremental(
+            id, RequestTranslator.operations(changes), Map.of(), dynamic);
+    return request(request, ZoneScope.of(request), preconditions, List.of(zone));
+  }
+
+  private static Precondition isUnchanged(DomainName origin, RRsetChange change) {
+    var before = change.before();
+    return before == null
+        ? new Precondition.RRsetAbsent(origin, change.owner(), change.type())
+        : new Precondition.RRsetEquals(
+            origin, change.owner(), change.type(), before.ttlSeconds(), before.records());
   }
 
   private static EditRequest signing(SubmitRequest request) throws ChangesetRefused {

@@ -53,6 +53,9 @@ public final class GuardedAuthors {
         if (!request.getUpdate().isEmpty()) {
           yield Channel.UPDATE;
         }
+        if (request.getRestoresRecords()) {
+          yield Channel.REVERT;
+        }
         yield request.getApiKey().isEmpty() ? Channel.COMMAND : Channel.API;
       }
       case ZONE_FILE -> Channel.FILE;

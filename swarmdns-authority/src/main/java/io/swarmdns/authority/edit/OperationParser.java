@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Parses the operations and preconditions of one zone in a changeset. Names and record data are in
 /// presentation format, relative to the zone's origin.
@@ -107,7 +108,8 @@ record OperationParser(ZoneId zone) {
         operations.add(operation(message));
       }
     }
-    return new ZoneEditRequest.Incremental(zone, operations, renames, all.getDynamic());
+    var edit = new ZoneEditRequest.Incremental(zone, operations, renames, Set.of());
+    return all.getDynamic() ? edit.asDynamic() : edit;
   }
 
   private EditOperation operation(Operation operation) throws ChangesetRefused {

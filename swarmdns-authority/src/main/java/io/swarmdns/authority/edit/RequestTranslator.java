@@ -8,6 +8,7 @@ import io.swarmdns.authority.state.ChangeSources;
 import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.Resigning;
 import io.swarmdns.authority.state.ZoneMessages;
+import io.swarmdns.authority.timed.TimedNotes;
 import io.swarmdns.proto.FinishedChangeset;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.Refused;
@@ -68,18 +69,7 @@ record RequestTranslator(GroupContents state, EditPolicy policy) {
     var zone = edit.zone();
     var origin = zone.origin();
     return switch (edit) {
-      case ZoneEditRequest.Incremental(var _, var operations, var renames, boolean isDynamic) -> {
-        var authored =
-            new ZoneChange.Authored(
-                origin,
-                withSteering(
-                    request,
-                    edit,
-                    renames.isEmpty() ? operations : withMovedNotes(zone, operations, renames)));
-        yield isDynamic || isByAcmeClient(request)
-            ? new ZoneChange.AuthoredDynamic(authored)
-            : authored;
-      }
+      case ZoneEditRequest.Incremental incremental -> authored(request, incremental);
       case ZoneEditRequest.DnsUpdate(var _, var operations) ->
           new ZoneChange.Dynamic(origin, operations);
       case ZoneEditRequest.Difference(var _, var difference, boolean hasOverrides, _) ->
@@ -106,14 +96,32 @@ record RequestTranslator(GroupContents state, EditPolicy policy) {
               origin, withSteering(request, edit, fieldOperations(zone, fields)));
       case ZoneEditRequest.Removal _ -> new ZoneChange.Remove(origin);
       case ZoneEditRequest.Undo(var _, int serial) ->
-          new ZoneChange.Update(
-              origin,
-              withSteering(
-                  request, edit, operations(new ChangeUndo(state, zone).inverseOf(serial))));
+          reversal(request, edit, new ChangeUndo(state, zone).inverseOf(serial));
       case ZoneEditRequest.RollBack(var _, int serial) ->
-          new ZoneChange.Update(
-              origin, withSteering(request, edit, operations(rollBack(zone, serial))));
+          reversal(request, edit, rollBack(zone, serial));
     };
+  }
+
+  private ZoneChange authored(EditRequest request, ZoneEditRequest.Incremental edit)
+      throws ChangesetRefused {
+    var operations =
+        edit.renames().isEmpty()
+            ? edit.operations()
+            : withMovedNotes(edit.zone(), edit.operations(), edit.renames());
+    var authored =
+        new ZoneChange.Authored(edit.zone().origin(), withSteering(request, edit, operations));
+    var dynamic = (isByAcmeClient(request) ? edit.asDynamic() : edit).dynamic();
+    return dynamic.isEmpty() ? authored : new ZoneChange.AuthoredDynamic(authored, dynamic);
+  }
+
+  /// Returns the change that restores earlier content, for an undo or a rollback.
+  private ZoneChange reversal(
+      EditRequest request, ZoneEditRequest edit, Collection<RRsetChange> changes) {
+    try (var zone = state.lease(edit.zone()).orElse(null)) {
+      var notes = zone == null ? ZoneNotes.NONE : zone.get().notes();
+      var operations = operations(TimedNotes.rewound(changes, notes));
+      return new ZoneChange.Update(edit.zone().origin(), withSteering(request, edit, operations));
+    }
   }
 
   private boolean isByAcmeClient(EditRequest request) {

@@ -4,6 +4,7 @@ import io.swarmdns.authority.edit.ZoneEditRequest.FullZone;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.AutomaticChanges;
 import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.authority.timed.TimedNotes;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.zone.steer.HealthCheck.Reach;
@@ -27,6 +28,11 @@ public record ZoneCompletion(GroupState state, SubmitRequest request) {
         this::hasUnexpectedKeys,
         Refused.Kind.MOVING,
         "the DNSSEC keys of a deleted zone of this name are being reassigned: retry in a moment");
+    refuseIf(
+        edit,
+        this::dropsTimedChanges,
+        Refused.Kind.INVALID,
+        "the zone has timed changes, which a replacement would lose; import the text instead");
     var reach = edit.scope().all() ? Reach.ANY : Reach.PUBLIC_ONLY;
     var completed =
         new PrivacyRules(state)
@@ -52,6 +58,17 @@ public record ZoneCompletion(GroupState state, SubmitRequest request) {
   public boolean isSlow(ZoneVersion zone) {
     return !isComplete()
         && (state.isSignedHere(zone.id()) || zone.isOverlay() || state.isOverlay(zone.id()));
+  }
+
+  /// Unlike an import, the text in a changeset is not merged with the zone's notes.
+  private boolean dropsTimedChanges(ZoneVersion zone) {
+    if (request.getChangeset().getZonesList().stream()
+        .allMatch(edit -> edit.getReplace().getText().isEmpty())) {
+      return false;
+    }
+    try (var current = request.getFromPrimary() ? null : state.lease(zone.id()).orElse(null)) {
+      return current != null && !TimedNotes.changes(current.get().notes()).isEmpty();
+    }
   }
 
   /// An import has merged the notes already, in order to compute its plan.

@@ -7,9 +7,12 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.EditOperation;
 import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.UpdatedRRsets;
 import io.swarmdns.zone.store.ZoneVersion;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// The change that a changeset requests for one zone.
 public sealed interface ZoneEditRequest {
@@ -18,19 +21,32 @@ public sealed interface ZoneEditRequest {
   /// Applies operations to the zone's current content.
   ///
   /// @param renames the old and new names whose notes move after the operations
-  /// @param isDynamic whether the client requests that the written RRsets become dynamic
+  /// @param dynamic the written RRsets that become or stay dynamic
   record Incremental(
       ZoneId zone,
       List<EditOperation> operations,
       Map<DomainName, DomainName> renames,
-      boolean isDynamic)
+      Set<UpdatedRRsets.Key> dynamic)
       implements ZoneEditRequest {
     public Incremental {
       operations = List.copyOf(operations);
     }
 
     public Incremental(ZoneId zone, List<EditOperation> operations) {
-      this(zone, operations, Map.of(), false);
+      this(zone, operations, Map.of(), Set.of());
+    }
+
+    /// Returns the same edit, in which all written RRsets become dynamic.
+    Incremental asDynamic() {
+      var written = new HashSet<UpdatedRRsets.Key>();
+      for (var operation : operations) {
+        int type =
+            operation instanceof EditOperation.RemoveRecords removal
+                ? removal.type()
+                : RestrictedSources.writtenType(operation);
+        written.add(new UpdatedRRsets.Key(operation.owner(), type));
+      }
+      return new Incremental(zone, operations, renames, written);
     }
   }
 

@@ -22,6 +22,8 @@ public record GuardedAuthor(
     UPDATE,
     FILE,
     TRANSFER,
+    /// The end of a temporary state, which only locks prevent.
+    REVERT,
     /// The cluster's own jobs, which no guard judges.
     CLUSTER
   }
@@ -30,6 +32,9 @@ public record GuardedAuthor(
   boolean isSubjectTo(Guard guard, Protection protection) {
     if (channel == Channel.TRANSFER && guard != Guard.MASS_DELETION) {
       return false;
+    }
+    if (channel == Channel.REVERT) {
+      return guard == Guard.LOCKED;
     }
     if (guard == Guard.IN_USE
         && (protection.own().getControllerKeysList().contains(tsigKey)
@@ -49,7 +54,7 @@ public record GuardedAuthor(
             : "swarmctl zone set %s --suspend %s".formatted(zone, guard);
     return "if this is intended, "
         + switch (channel) {
-          case COMMAND, CLUSTER ->
+          case COMMAND, REVERT, CLUSTER ->
               guard == Guard.LOCKED
                   ? "an owner can add --override locked, or run: " + command
                   : "add --override " + guard;

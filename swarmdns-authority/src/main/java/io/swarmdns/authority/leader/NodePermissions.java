@@ -86,6 +86,7 @@ public final class NodePermissions {
     boolean isOwn =
         request.getMove().isEmpty()
             && !request.hasPrivate()
+            && request.getTimedStepCount() == 0
             && request.getFileAt().equals(node)
             && !zones.isEmpty()
             && zones.stream()

@@ -430,6 +430,11 @@ public enum ProblemKind {
       "gitops",
       "An unfinished apply blocks the updates and transfers of a zone",
       "Repeat the run, or remove the reservation"),
+  TIMED_CHANGE(
+      WARNING,
+      "timed-changes",
+      "A timed change has stopped, or will stop",
+      "Review it with swarmctl change list, then confirm or cancel it"),
   PTR_RANGE(
       WARNING,
       "zones",

@@ -120,6 +120,9 @@ public final class FeatureLevel {
   /// A key can be exempt from the guard in-use alone.
   public static final int CONTROLLER_KEYS = 12;
 
+  /// Zones can have scheduled and temporary changes.
+  public static final int TIMED_CHANGES = 12;
+
   /// The highest feature level that this build supports.
   public static final int CURRENT = 12;
 

@@ -2,6 +2,7 @@ package io.swarmdns.authority.submit;
 
 import io.swarmdns.authority.settings.IgnorePatterns;
 import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.timed.TimedImport;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.TextProblem;
@@ -24,13 +25,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The RRsets of other writers, which an import leaves unchanged: the dynamic ones, and those that
-/// match an ignore pattern. Serves one attempt of an import.
+/// The RRsets of other writers, which an import leaves unchanged: the dynamic ones, those that
+/// match an ignore pattern, and those of timed changes. Serves one attempt of an import.
 final class ForeignRRsets {
   private final ImportHeader header;
   private final NameHash hasher;
   private final IgnorePatterns patterns;
   private List<RRsetChange> ignored = List.of();
+  private Optional<TimedImport> timed = Optional.empty();
 
   /// A name at which an ALIAS, POOL, STEER or LUA record would replace the other party's records.
   private Optional<DomainName> displaced = Optional.empty();
@@ -73,7 +75,8 @@ final class ForeignRRsets {
   /// caller's reference.
   ZoneVersion addTo(ZoneVersion text, ZoneVersion current, ZoneAnnotations annotations) {
     ignored = patterns.select(current, hasher);
-    var complete = ignored.isEmpty() ? text : withIgnored(text, current);
+    var untimed = ignored.isEmpty() ? text : withIgnored(text, current);
+    var complete = withTimed(untimed, current);
     var kept =
         header.getOverwriteDynamic()
             ? uncontested(complete, current, annotations)
@@ -88,6 +91,20 @@ final class ForeignRRsets {
                         || annotations.hasDisabled(rrset.owner(), rrset.type())))
             .toList();
     return merged.version();
+  }
+
+  private ZoneVersion withTimed(ZoneVersion text, ZoneVersion current) {
+    var decision =
+        new TimedImport(
+            text,
+            current,
+            (owner, type) ->
+                patterns.covers(owner, type) || current.updated().contains(owner, type),
+            hasher);
+    timed = Optional.of(decision);
+    var changes = decision.changes();
+    changes.forEach(it -> TextBesideUpdates.keepFixedFamily(text, current, it.owner(), it.type()));
+    return changes.isEmpty() ? text : SavedZone.edited(text, changes, hasher);
   }
 
   private ZoneVersion withIgnored(ZoneVersion text, ZoneVersion current) {
@@ -146,7 +163,12 @@ final class ForeignRRsets {
             merged,
             dynamic,
             "dynamic updates have written to this name, and only swarmctl apply --overwrite-dynamic replaces their records")
-        .or(() -> conflict(merged, ignored, "this name has ignored records"));
+        .or(() -> conflict(merged, ignored, "this name has ignored records"))
+        .or(() ->
+            conflict(
+                merged,
+                timed.map(TimedImport::changes).orElse(List.of()),
+                "this name has a timed change, which you can confirm or cancel"));
   }
 
   private Optional<Refused> conflict(ZoneVersion merged, List<RRsetChange> added, String cause) {
@@ -168,7 +190,18 @@ final class ForeignRRsets {
     return contradicted.size();
   }
 
-  Optional<TextProblem> warning() {
+  int deferredCount() {
+    return timed.map(TimedImport::deferredRRsets).orElse(0);
+  }
+
+  List<TextProblem> warnings() {
+    var warnings = new ArrayList<TextProblem>();
+    dynamicWarning().ifPresent(warnings::add);
+    timed.ifPresent(it -> warnings.addAll(it.warnings()));
+    return warnings;
+  }
+
+  private Optional<TextProblem> dynamicWarning() {
 
     var kept = header.getOmitsUpdates() ? contradicted : dynamic;
     if (kept.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.submit;
 
+import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditPreview;
@@ -7,12 +8,15 @@ import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.placement.PeerIds;
+import io.swarmdns.authority.state.ApplyResult;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.log.ReplicatedLog;
+import io.swarmdns.system.NodeClock;
 import io.swarmdns.zone.store.ZoneStore;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -53,6 +57,26 @@ public record GroupContext(
         .leader()
         .map(PeerIds::node)
         .flatMap(last -> status.hasLeaderContact() ? Optional.of(last) : reportedLeader.get());
+  }
+
+  /// Returns the outcome of an earlier attempt of the same request, if any. A client retries when
+  /// it has not received the reply.
+  public Optional<EditOutcome> earlierOutcome(ByteString requestId) {
+    return state
+        .outcome(requestId)
+        .map(applied ->
+            switch (applied) {
+              case ApplyResult.Done(long index, var zones) ->
+                  new EditOutcome.Committed(index, zones, true);
+              case ApplyResult.Denied(long _, var refused) -> new EditOutcome.Rejected(refused);
+            });
+  }
+
+  /// Returns the time by which timed changes are due; empty while a majority of this group's voters
+  /// is unreachable. Blocks.
+  public OptionalLong majorityMillis(NodeClock clock) {
+    long voters = log.status().members().stream().filter(it -> it.vote().isVoting()).count();
+    return clock.majorityMillis((int) voters / 2 + 1);
   }
 
   /// Waits until this node has applied every edit that was acknowledged to any client before this

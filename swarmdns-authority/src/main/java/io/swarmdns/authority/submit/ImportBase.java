@@ -118,6 +118,11 @@ public final class ImportBase implements AutoCloseable {
     return foreign.contradictedCount();
   }
 
+  /// Returns the number of RRsets in a temporary state for which the loaded file has new data.
+  public int deferredRRsets() {
+    return foreign.deferredCount();
+  }
+
   boolean isBasePlanned() {
     return isBasePlanned;
   }

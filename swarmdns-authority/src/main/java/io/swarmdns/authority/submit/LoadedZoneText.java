@@ -102,7 +102,7 @@ public final class LoadedZoneText implements AutoCloseable {
       stage.loaded(version.recordCount());
       var warnings =
           new ArrayList<>(ChangesetParser.texts(loaded.problems(), Problem.Severity.WARNING));
-      base.foreign().warning().ifPresent(warnings::add);
+      warnings.addAll(base.foreign().warnings());
       stage.warnings(warnings);
       stage.warning(
           Stream.of(

@@ -2,7 +2,6 @@ package io.swarmdns.authority.submit;
 
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.restore.RecoverySerials;
-import io.swarmdns.authority.state.ApplyResult;
 import io.swarmdns.authority.state.AutomaticChanges;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.Changeset;
@@ -115,18 +114,8 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
         : outcome;
   }
 
-  /// Returns the outcome of an earlier attempt of the same request, if any. A client retries when
-  /// it has not received the reply.
   private Optional<EditOutcome> earlierOutcome(Job job) {
-    return group
-        .state()
-        .outcome(job.header().getRequestId())
-        .map(applied ->
-            switch (applied) {
-              case ApplyResult.Done(long index, var zones) ->
-                  new EditOutcome.Committed(index, zones, true);
-              case ApplyResult.Denied(long _, var refused) -> new EditOutcome.Rejected(refused);
-            });
+    return group.earlierOutcome(job.header().getRequestId());
   }
 
   private static boolean isBeingCreated(EditOutcome outcome) {

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +34,8 @@ public final class ClockMonitor implements NodeClock, AutoCloseable {
   private final InstantSource monotonic;
   private final List<Runnable> stepListeners = new CopyOnWriteArrayList<>();
 
+  private volatile MajorityClock majority;
+
   // Guarded by this.
   private long lastMillis;
   private long lastMonotonicMillis;
@@ -48,6 +51,7 @@ public final class ClockMonitor implements NodeClock, AutoCloseable {
     var start = calendar.instant();
     long startNanos = nanoTime.getAsLong();
     monotonic = () -> start.plusNanos(nanoTime.getAsLong() - startNanos);
+    majority = new MajorityClock(calendar, monotonic, List::of);
     lastMonotonicMillis = start.toEpochMilli();
     var stored = file.read();
     isNew = stored.isEmpty();
@@ -151,6 +155,16 @@ public final class ClockMonitor implements NodeClock, AutoCloseable {
     return lastMillis == expectedMillis && agreement != ClockSkew.Agreement.OUTVOTED
         ? OptionalLong.of(lastMillis)
         : OptionalLong.empty();
+  }
+
+  /// @param offsets queries the other nodes; see [MajorityClock]
+  void setOtherClocks(Supplier<List<Long>> offsets) {
+    majority = new MajorityClock(calendar, monotonic, offsets);
+  }
+
+  @Override
+  public OptionalLong majorityMillis(int clocksMin) {
+    return majority.millis(clocksMin);
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.swarmdns.cluster.replica;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ZoneMessages;
+import io.swarmdns.authority.timed.TimedNotes;
 import io.swarmdns.cluster.storage.OfflineGroupState;
 import io.swarmdns.gossip.identity.PrivateFiles;
 import io.swarmdns.gossip.log.ratis.LogCut;
@@ -202,6 +203,11 @@ public final class LostChangesReport implements CommittedChanges.EntrySink {
   private void rrset(
       String sign, DomainName owner, int type, io.swarmdns.zone.store.@Nullable RRsetData data)
       throws IOException {
+    if (data != null && NoteKind.TIMED.has(type)) {
+      for (var part : TimedNotes.parts(owner, type, data)) {
+        comment("%s%s: %s".formatted(sign, part.rrsets().getFirst(), part));
+      }
+    }
     if (data == null || NoteKind.RESTRICTED.has(type) || type >= NoteKind.OVERLAY.on(0)) {
       return;
     }

@@ -77,8 +77,16 @@ public final class PeerPoller {
 
   /// Like [#identify(HostPort, IdentifyRequest)], for the member with a control address.
   public Optional<Reply> ping(HostPort control) {
-    return identify(
-        new HostPort(control.host(), control.port() + 1), IdentifyRequest.getDefaultInstance());
+    return identify(peerAddress(control), IdentifyRequest.getDefaultInstance());
+  }
+
+  /// Whether [#ping] has a connection to the member with a control address.
+  public boolean isConnected(HostPort control) {
+    return connections.apply(peerAddress(control)).isPresent();
+  }
+
+  private static HostPort peerAddress(HostPort control) {
+    return new HostPort(control.host(), control.port() + 1);
   }
 
   /// Runs a call that opens its own connection, as soon as the limit allows it.

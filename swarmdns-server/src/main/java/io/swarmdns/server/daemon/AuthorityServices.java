@@ -31,6 +31,7 @@ import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.steer.DrainExpiryJob;
 import io.swarmdns.authority.steer.SteeringJob;
 import io.swarmdns.authority.submit.ZoneLocator;
+import io.swarmdns.authority.timed.jobs.TimedChangeJob;
 import io.swarmdns.authority.xfrin.AutoPrimaries;
 import io.swarmdns.authority.xfrin.NotifyForwarder;
 import io.swarmdns.authority.xfrin.RefreshScheduler;
@@ -38,6 +39,7 @@ import io.swarmdns.authority.xfrout.IxfrSource;
 import io.swarmdns.authority.xfrout.XfrResponder;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.cluster.node.ClusterNode;
+import io.swarmdns.cluster.node.MajorityClock;
 import io.swarmdns.cluster.relay.RelayedQueryResponder;
 import io.swarmdns.cluster.request.DnsRequestHandler;
 import io.swarmdns.cluster.request.ForwardedRequestService;
@@ -80,6 +82,7 @@ final class AuthorityServices {
   private volatile Optional<NotifyService> secondaries = Optional.empty();
   private volatile Optional<SigningScheduler> signing = Optional.empty();
   private volatile Optional<SteeringJob> steering = Optional.empty();
+  private volatile Optional<TimedChangeJob> timedChanges = Optional.empty();
 
   /// @param sourceAddresses the source addresses of requests to other DNS servers; if empty, the
   ///   operating system chooses
@@ -155,6 +158,11 @@ final class AuthorityServices {
     steeredNames.start();
     new DrainExpiryJob(jobs, context.clock()).start();
     steering = Optional.of(steeredNames);
+
+    MajorityClock.connect(context);
+    var timed = new TimedChangeJob(jobs, context.clock());
+    timed.start();
+    timedChanges = Optional.of(timed);
     var network =
         new NotifyService.Network(
             client,
@@ -276,6 +284,11 @@ final class AuthorityServices {
 
   Optional<NodeWarning> steeringWarning() {
     return steering.map(SteeringJob::problems).flatMap(NodeWarnings::ofSteering);
+  }
+
+  List<NodeWarning> timedChangeWarnings() {
+    return NodeWarnings.ofTimedChanges(
+        timedChanges.map(TimedChangeJob::problems).orElse(List.of()));
   }
 
   List<JobScheduler.JobStatus> jobs() {

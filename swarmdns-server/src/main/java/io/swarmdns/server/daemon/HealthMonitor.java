@@ -128,6 +128,7 @@ final class HealthMonitor implements AutoCloseable {
         .ifPresent(all::add);
     geo.warning().ifPresent(all::add);
     tasks.flatMap(running -> running.servers().steeringWarning()).ifPresent(all::add);
+    tasks.ifPresent(running -> all.addAll(running.servers().timedChangeWarnings()));
     all.addAll(traffic.check());
     all.addAll(NodeWarnings.ofCertificates(certificateExpiries(tls -> tls.isOverdue(now)), now));
     heapWarning().ifPresent(all::add);

@@ -16,6 +16,7 @@ import io.swarmdns.admin.http.own.OpenIdClient;
 import io.swarmdns.admin.http.own.ServerSentEvents;
 import io.swarmdns.admin.http.own.SessionRoutes;
 import io.swarmdns.admin.http.own.SteeringRoutes;
+import io.swarmdns.admin.http.own.TimedChangeRoutes;
 import io.swarmdns.admin.http.own.WebUiFiles;
 import io.swarmdns.admin.http.pdns.PowerDnsRoutes;
 import io.swarmdns.admin.rpc.AdminChannel;
@@ -130,6 +131,7 @@ final class WebServices implements AutoCloseable {
     var routes =
         new ArrayList<>(new PowerDnsRoutes(BuildInfo.version(), metrics, geoDatabase).all());
     routes.addAll(ChangeRoutes.routes());
+    routes.addAll(TimedChangeRoutes.routes());
     routes.addAll(BrowseRoutes.routes());
     routes.addAll(InputRoutes.routes());
     routes.addAll(SteeringRoutes.routes());

@@ -2,6 +2,7 @@ package io.swarmdns.server.warning;
 
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.timed.jobs.TimedChangeJob;
 import io.swarmdns.authority.xfrin.UnconfirmedZone;
 import io.swarmdns.cluster.status.BackupSummary;
 import io.swarmdns.cluster.status.JournalSummary;
@@ -10,12 +11,14 @@ import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.proto.MemoryReport;
 import io.swarmdns.server.observe.NodeStatus;
 import io.swarmdns.server.observe.SecondarySummary;
+import io.swarmdns.zone.name.ZoneId;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +44,8 @@ public final class NodeWarnings {
 
   /// The maximum number of characters that a warning quotes from a file or from another server.
   private static final int QUOTED_MAX = 300;
+
+  private static final int TIMED_ZONES_MAX = 3;
 
   private NodeWarnings() {}
 
@@ -239,6 +244,28 @@ public final class NodeWarnings {
                 "Until then, the name keeps its last targets (such problems: "
                     + problems.size()
                     + ")"));
+  }
+
+  /// Returns one warning for each of the first few zones, so that a reader who is limited to some
+  /// zones usually sees the problems of these zones.
+  public static List<NodeWarning> ofTimedChanges(List<TimedChangeJob.Problem> problems) {
+    var byZone = new LinkedHashMap<ZoneId, List<String>>();
+    problems.forEach(
+        it -> byZone.computeIfAbsent(it.zone(), _ -> new ArrayList<>()).add(it.text()));
+    var warnings = new ArrayList<NodeWarning>();
+    byZone.forEach((zone, texts) -> {
+      if (warnings.size() < TIMED_ZONES_MAX) {
+        var text = truncate(texts.getFirst()) + andMore(texts.size());
+        warnings.add(new NodeWarning(ProblemKind.TIMED_CHANGE, text).about("zone " + zone));
+      }
+    });
+    if (byZone.size() > TIMED_ZONES_MAX) {
+      warnings.add(
+          new NodeWarning(
+              ProblemKind.TIMED_CHANGE,
+              "timed changes of further zones have stopped, or will stop"));
+    }
+    return warnings;
   }
 
   public static Optional<NodeWarning> ofJournal(JournalSummary journal) {

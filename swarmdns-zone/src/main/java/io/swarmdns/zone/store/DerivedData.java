@@ -22,7 +22,8 @@ public final class DerivedData {
   private DerivedData() {}
 
   /// Returns all RRsets and notes at a name, by type.
-  static NavigableMap<Integer, RRsetData> rrsets(
+  @Internal
+  public static NavigableMap<Integer, RRsetData> rrsets(
       ZoneVersion zone, DomainName owner, OwnerLookup lookup) {
     return lookup.rrsets(zone, owner, new NodeRRsets(zone.origin()));
   }

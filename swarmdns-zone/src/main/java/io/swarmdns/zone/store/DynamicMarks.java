@@ -1,13 +1,26 @@
 package io.swarmdns.zone.store;
 
+import io.swarmdns.zone.name.DomainName;
 import java.util.List;
 
 /// Decides which RRsets an edit adds to the zone's [UpdatedRRsets], or removes from them.
 final class DynamicMarks {
   private DynamicMarks() {}
 
-  static boolean areSetBy(ZoneChange edit) {
-    return edit instanceof ZoneChange.Dynamic || edit instanceof ZoneChange.AuthoredDynamic;
+  private static boolean isSetBy(ZoneChange edit, DomainName owner, int type) {
+    return edit instanceof ZoneChange.Dynamic
+        || (edit instanceof ZoneChange.AuthoredDynamic(_, var rrsets)
+            && rrsets.contains(new UpdatedRRsets.Key(owner, type)));
+  }
+
+  /// Marks the changes that make their RRsets dynamic.
+  static List<RRsetChange> marked(ZoneChange edit, List<RRsetChange> changes) {
+    if (!(edit instanceof ZoneChange.Dynamic || edit instanceof ZoneChange.AuthoredDynamic)) {
+      return changes;
+    }
+    return changes.stream()
+        .map(change -> isSetBy(edit, change.owner(), change.type()) ? change.updated() : change)
+        .toList();
   }
 
   /// Lists each written RRset whose mark must change, because only a listed RRset changes its mark,
@@ -22,7 +35,7 @@ final class DynamicMarks {
               || operation instanceof EditOperation.AddRecords;
       if (writes
           && UpdatedRRsets.tracks(type)
-          && base.updated().contains(owner, type) != areSetBy(edit)
+          && base.updated().contains(owner, type) != isSetBy(edit, owner, type)
           && !Ownership.of(base, owner, type).isDerived()) {
         draft.rewrite(owner, type);
       }

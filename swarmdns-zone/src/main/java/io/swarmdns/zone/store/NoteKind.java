@@ -44,11 +44,14 @@ public enum NoteKind {
 
   /// The mark of an ALIAS record that leaves one address family to the name's own records
   /// ([AliasFamilies]).
-  FIXED_FAMILY(15);
+  FIXED_FAMILY(15),
+
+  /// The scheduled and temporary changes of the RRset, one in each record.
+  TIMED(16);
 
   private static final int TYPE_BITS = 16;
 
-  private static final int NUMBER_MAX = 15;
+  private static final int NUMBER_MAX = 16;
 
   /// The highest type number of a note at feature level 10. Use [#isNote] to test a type.
   public static final int TYPE_MAX = (13 << TYPE_BITS) - 1;
@@ -83,7 +86,8 @@ public enum NoteKind {
     return SOURCE.has(type) || RESTRICTED.has(type) || FIXED_FAMILY.has(type) || isDerived(type);
   }
 
-  /// Returns whether the type is a note that affects answers, and so counts in the zone's digest.
+  /// Returns whether the type is a note that affects answers, now or later, and so counts in the
+  /// zone's digest.
   public static boolean affectsAnswers(int type) {
     return isNote(type) && type >= SOURCE.on(0);
   }
@@ -97,7 +101,7 @@ public enum NoteKind {
 
   /// Returns the size limit for one note, counted like [RRsetData#BYTES_MAX].
   public static int bytesMax(int type) {
-    return VARIANT_SIGNATURES.has(type) || PLAN_PARTS.has(type)
+    return VARIANT_SIGNATURES.has(type) || PLAN_PARTS.has(type) || TIMED.has(type)
         ? 8 * RRsetData.BYTES_MAX
         : RRsetData.BYTES_MAX;
   }

@@ -143,6 +143,13 @@ public final class OverlayBuilder {
     marks.at(owner).keySet().stream()
         .filter(NoteKind.OVERRIDE::has)
         .forEach(mark -> notes = notes.with(owner, mark, OverlayRules.MARK));
+    marks
+        .at(owner)
+        .forEach((type, note) -> {
+          if (NoteKind.TIMED.has(type)) {
+            notes = notes.with(owner, type, note);
+          }
+        });
     byte[] name = owner.wire();
     rrsets.forEach((type, data) -> {
       if (NoteKind.isNote(type)) {

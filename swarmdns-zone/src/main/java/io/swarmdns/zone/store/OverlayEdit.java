@@ -89,7 +89,8 @@ final class OverlayEdit {
     }
   }
 
-  /// Selects the operations of a rollback that concern an override, now or in the restored version.
+  /// Selects the operations of a rollback that concern an override, now or in the restored version,
+  /// or a timed change.
   private List<EditOperation> ofOverrides(List<EditOperation> operations) {
     var marks = new HashSet<UpdatedRRsets.Key>();
     operations.stream()
@@ -98,7 +99,8 @@ final class OverlayEdit {
     return operations.stream()
         .filter(it -> {
           int mark = NoteKind.OVERRIDE.on(type(it));
-          return marks.contains(new UpdatedRRsets.Key(it.owner(), mark))
+          return NoteKind.TIMED.has(type(it))
+              || marks.contains(new UpdatedRRsets.Key(it.owner(), mark))
               || overlay.notes().at(it.owner()).containsKey(mark);
         })
         .toList();

@@ -81,9 +81,24 @@ public final class OverlayFile {
     Predicate<RRsetChange> byFile =
         isExport ? this::isOverrideInExport : this::isOverrideInPlainFile;
     return builder
-        .overriding(rrset ->
-            isIgnored.test(rrset.owner(), rrset.type()) ? staysOverride(rrset) : byFile.test(rrset))
+        .overriding(rrset -> {
+          if (isKeptForTimedChange(rrset)) {
+            return !OverlayRules.isInherited(current, rrset.owner(), rrset.type());
+          }
+          return isIgnored.test(rrset.owner(), rrset.type())
+              ? staysOverride(rrset)
+              : byFile.test(rrset);
+        })
         .build(serial);
+  }
+
+  private boolean isKeptForTimedChange(RRsetChange rrset) {
+    var owner = rrset.owner();
+    int type = rrset.type();
+    return current.isOverlay()
+        && current.notes().at(owner).containsKey(NoteKind.TIMED.on(type))
+        && OverlayRules.isSame(
+            type, DerivedData.authored(current, owner, lookup).get(type), rrset.after());
   }
 
   private boolean staysOverride(RRsetChange rrset) {

@@ -122,7 +122,7 @@ final class Proposer {
           edit(zone, change, update.operations(), EditResolver::apply, steps);
       case ZoneChange.Authored authored ->
           edit(zone, change, authored.operations(), EditResolver::apply, steps);
-      case ZoneChange.AuthoredDynamic(var authored) ->
+      case ZoneChange.AuthoredDynamic(var authored, _) ->
           edit(zone, change, authored.operations(), EditResolver::apply, steps);
       case ZoneChange.Dynamic dynamic ->
           edit(zone, change, dynamic.operations(), IgnoredUpdates::applyUnlessIgnored, steps);
@@ -217,7 +217,8 @@ final class Proposer {
       @Nullable Refusal malformed,
       Consumer<ZoneDraft> resolve,
       List<ZoneStep> steps) {
-    var edit = submitted instanceof ZoneChange.AuthoredDynamic(var authored) ? authored : submitted;
+    var edit =
+        submitted instanceof ZoneChange.AuthoredDynamic(var authored, _) ? authored : submitted;
     var base = newest.of(zone);
     if (base == null) {
       return noSuchZone(zone);
@@ -299,9 +300,7 @@ final class Proposer {
       draft.raiseSerial(nextSerial);
       changes = draft.changes();
     }
-    if (DynamicMarks.areSetBy(submitted)) {
-      changes = changes.stream().map(RRsetChange::updated).toList();
-    }
+    changes = DynamicMarks.marked(submitted, changes);
     if (signing.isPresent()) {
       try {
         changes = draftSigner.signEdit(base, draft, changes, signing.get());

@@ -20,9 +20,10 @@ import java.util.stream.Stream;
 @Internal
 public record SavedZone(ZoneVersion zone, ZoneId as) {
 
-  /// A copy is a separate zone. Forward zones apply only to the original zone name.
+  /// A copy is a separate zone without timed changes. Forward zones apply only to the original zone
+  /// name.
   private boolean keepsNote(int type) {
-    if (NoteKind.OVERLAY.has(type) || NoteKind.OVERRIDE.has(type)) {
+    if (NoteKind.OVERLAY.has(type) || NoteKind.OVERRIDE.has(type) || NoteKind.TIMED.has(type)) {
       return as.equals(zone.id());
     }
 

@@ -2,6 +2,7 @@ package io.swarmdns.zone.store;
 
 import io.swarmdns.zone.name.DomainName;
 import java.util.List;
+import java.util.Set;
 
 /// A change to one zone, as passed to [ZoneStore#commit] or [ZoneStore#propose].
 public sealed interface ZoneChange {
@@ -92,9 +93,14 @@ public sealed interface ZoneChange {
     }
   }
 
-  /// Applies an edit, and adds the RRsets that it writes to the [UpdatedRRsets], as a DNS UPDATE
-  /// does.
-  record AuthoredDynamic(Authored edit) implements ZoneChange {
+  /// Applies an edit, and adds RRsets that it writes to the [UpdatedRRsets], as a DNS UPDATE does.
+  ///
+  /// @param rrsets the RRsets that become or stay dynamic
+  record AuthoredDynamic(Authored edit, Set<UpdatedRRsets.Key> rrsets) implements ZoneChange {
+    public AuthoredDynamic {
+      rrsets = Set.copyOf(rrsets);
+    }
+
     @Override
     public DomainName origin() {
       return edit.origin();

@@ -151,7 +151,7 @@ public final class ChangeRoutes {
   }
 
   /// Adds the warnings of the change's diff, as swarmctl does.
-  private static ChangeResult withRecordWarnings(
+  static ChangeResult withRecordWarnings(
       ApiCall call, Changeset.Builder changeset, ChangeResult result) {
     // A new or replaced zone has no difference. Otherwise, a refusal means that the holder lags
     // behind.
@@ -233,7 +233,7 @@ public final class ChangeRoutes {
             : call.admin().releaseZone(call.zoneRequest()));
   }
 
-  private static List<String> overrides(ApiCall call) {
+  static List<String> overrides(ApiCall call) {
     var names = call.parameter("override");
     return names.isEmpty() ? List.of() : List.of(names.split(",", -1));
   }

@@ -1,0 +1,43 @@
+package io.swarmdns.ctl.edit;
+
+import io.grpc.stub.BlockingClientCall;
+import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.proto.AdminGrpc.AdminBlockingV2Stub;
+import io.swarmdns.proto.EditProgress;
+import io.swarmdns.proto.TimedEditRequest;
+import io.swarmdns.proto.Timing;
+import java.time.Duration;
+
+/// A scheduled or temporary edit. It has its own calls, which an older node rejects, because that
+/// node would ignore a new field.
+record TimedCall(ChangesetCall edit, Timing timing) implements EditCall {
+  @Override
+  public RequestId requestId() {
+    return edit.requestId();
+  }
+
+  @Override
+  public boolean hasUserRequestId() {
+    return edit.hasUserRequestId();
+  }
+
+  @Override
+  public BlockingClientCall<?, EditProgress> send(
+      AdminBlockingV2Stub admin, long createdMillis, Duration liveWait) {
+    return admin.createTimedChange(request(createdMillis, liveWait));
+  }
+
+  @Override
+  public ZoneChangePlan plan(CommandSession session) throws InterruptedException {
+    var request = request(0, Duration.ZERO);
+    return ZoneChangePlan.show(
+        session, session.cluster().stream(admin -> admin.planTimedChange(request)));
+  }
+
+  private TimedEditRequest request(long createdMillis, Duration liveWait) {
+    return TimedEditRequest.newBuilder()
+        .setEdit(edit.request(createdMillis, liveWait))
+        .setTiming(timing)
+        .build();
+  }
+}

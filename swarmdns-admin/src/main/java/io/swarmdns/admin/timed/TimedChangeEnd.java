@@ -1,0 +1,114 @@
+package io.swarmdns.admin.timed;
+
+import io.swarmdns.admin.rpc.Actor;
+import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.admin.zone.ZoneNotFound;
+import io.swarmdns.authority.state.Resigning;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.timed.TimedChange;
+import io.swarmdns.authority.timed.TimedChangeRefused;
+import io.swarmdns.authority.timed.TimedNotes;
+import io.swarmdns.authority.timed.TimedRequests;
+import io.swarmdns.authority.timed.TimedSteps;
+import io.swarmdns.proto.EndTimedChangeRequest;
+import io.swarmdns.proto.Refused;
+import io.swarmdns.proto.SubmitRequest;
+import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.util.List;
+import java.util.Locale;
+
+/// One attempt to confirm or cancel a timed change. The edit is the caller's own.
+record TimedChangeEnd(
+    AdminContext context, GroupContext group, ZoneId zone, EndTimedChangeRequest request) {
+
+  SubmitRequest request(Actor actor) throws TimedChangeRefused {
+    var changeset = request.getEdit().getChangeset();
+    if (changeset.getZonesCount() > 0) {
+      throw Arguments.invalid("the changeset must have no zones");
+    }
+    var submission =
+        actor.submission(changeset, request.getEdit().getWait()).setRestoresRecords(true);
+    try (var held =
+        group
+            .store()
+            .lease(zone)
+            .orElseThrow(() -> ZoneNotFound.failure(context.locator(), zone))) {
+      requireSerial(held.get());
+      var id = request.getId().strip().toLowerCase(Locale.ROOT);
+      var change = TimedNotes.find(held.get().notes(), id).orElseThrow(this::notFound);
+      var steps = new TimedSteps(held.get(), group.store().hasher());
+      var completed =
+          switch (request.getAction()) {
+            case CONFIRM ->
+                TimedRequests.complete(
+                    submission, zone, change, "confirmed", confirm(steps, change));
+            case CANCEL ->
+                TimedRequests.complete(
+                    submission, zone, change, "cancelled", cancel(steps, change));
+            case ACTION_UNSPECIFIED, UNRECOGNIZED ->
+                throw Arguments.invalid("specify the action: CONFIRM or CANCEL");
+          };
+      return completed.build();
+    }
+  }
+
+  /// The leader's rejection would look like a conflict, and be retried.
+  private void requireSerial(ZoneVersion version) throws TimedChangeRefused {
+    for (var condition : request.getEdit().getChangeset().getPreconditionsList()) {
+      if (!condition.hasSerialIs() || !Arguments.zone(condition.getOrigin()).equals(zone)) {
+        throw Arguments.invalid("the only possible precondition is the serial of " + zone);
+      }
+      int serial = condition.getSerialIs();
+      if (Resigning.equivalentSerial(group.state(), zone, serial) != version.serial()) {
+        throw new TimedChangeRefused(
+            Refused.Kind.PRECONDITION,
+            zone,
+            "zone %s has serial %s, but serial %s was expected"
+                .formatted(
+                    zone,
+                    Integer.toUnsignedString(version.serial()),
+                    Integer.toUnsignedString(serial)),
+            "");
+      }
+    }
+  }
+
+  private RuntimeException notFound() {
+    return Arguments.notFound(
+        "zone %s has no timed change %s; it may have ended already: see swarmctl zone history %1$s"
+            .formatted(zone, Arguments.printable(request.getId())));
+  }
+
+  private List<RRsetChange> confirm(TimedSteps steps, TimedChange change)
+      throws TimedChangeRefused {
+    if (!change.isStarted()) {
+      throw new TimedChangeRefused(
+          Refused.Kind.INVALID,
+          zone,
+          "%s has not switched the records, so there is nothing to confirm".formatted(change),
+          change.isStopped()
+              ? "to remove it, run: " + command("cancel", change)
+              : "it needs no confirmation in order to run");
+    }
+    return steps.confirm(change);
+  }
+
+  private List<RRsetChange> cancel(TimedSteps steps, TimedChange change) throws TimedChangeRefused {
+    var conflict = steps.revertConflict(change).filter(_ -> change.isStarted());
+    if (conflict.isPresent()) {
+      throw new TimedChangeRefused(
+          Refused.Kind.INVALID,
+          zone,
+          "cannot revert timed change %s: %s".formatted(change.id(), conflict.get()),
+          "to end it and keep the present records, run: " + command("confirm", change));
+    }
+    return steps.cancel(change);
+  }
+
+  private String command(String action, TimedChange change) {
+    return "swarmctl change %s %s %s".formatted(action, zone, change.id());
+  }
+}

@@ -1,0 +1,103 @@
+package io.swarmdns.admin.timed;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.swarmdns.admin.rpc.Actor;
+import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
+import io.swarmdns.admin.zone.GroupHandlerRegistry;
+import io.swarmdns.admin.zone.ZoneNotFound;
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.gossip.channel.ResponseStream;
+import io.swarmdns.proto.ListTimedChangesRequest;
+import io.swarmdns.proto.TimedChangeInfo;
+import io.swarmdns.proto.TimedChangeList;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Lists the timed changes of one zone or of all placement groups. A forwarded call lists only one
+/// group. Blocks.
+public record TimedChangeListHandler(AdminContext context, GroupHandlerRegistry groups) {
+  private static final int CHUNK_BYTES = 256 << 10;
+
+  public void list(
+      Actor actor, ListTimedChangesRequest request, ResponseStream<TimedChangeList> responses)
+      throws InterruptedException {
+    var piece = TimedChangeList.newBuilder();
+    var all = new ArrayList<TimedChangeInfo>();
+    for (int number : groupsOf(request)) {
+      try {
+        all.addAll(inGroup(actor, number, request));
+      } catch (StatusRuntimeException e) {
+        if (e.getStatus().getCode() != Status.Code.UNAVAILABLE || !request.getOrigin().isEmpty()) {
+          throw e;
+        }
+        piece.addUnreachableGroups(number);
+      }
+    }
+    all.sort(Comparator.comparing(TimedChangeInfo::getOrigin));
+    int bytes = 0;
+    for (var change : all) {
+      piece.addChanges(change);
+      bytes += change.getSerializedSize();
+      if (bytes >= CHUNK_BYTES) {
+        responses.sendBlocking(piece.build());
+        piece.clear();
+        bytes = 0;
+      }
+    }
+    responses.complete(piece.build());
+  }
+
+  private List<Integer> groupsOf(ListTimedChangesRequest request) {
+    var forwarded = ForwardedCallInterceptor.group();
+    if (forwarded.isPresent()) {
+      return List.of(forwarded.getAsInt());
+    }
+    if (!request.getOrigin().isEmpty()) {
+      var zone = Arguments.zone(request.getOrigin());
+      return List.of(
+          context
+              .locator()
+              .groupOf(zone)
+              .orElseThrow(() -> ZoneNotFound.failure(context.locator(), zone)));
+    }
+    return Stream.concat(Stream.of(0), context.clusterSettings().groups().keySet().stream())
+        .toList();
+  }
+
+  private List<TimedChangeInfo> inGroup(Actor actor, int number, ListTimedChangesRequest request) {
+    if (context.clusterSettings().featureLevel() < FeatureLevel.TIMED_CHANGES) {
+      return List.of(); // The holders may not know this call.
+    }
+    var handlers = groups.find(number);
+    if (handlers.isPresent() || ForwardedCallInterceptor.group().isPresent()) {
+      return inHeldGroup(actor, handlers.orElseGet(groups::current).group(), request);
+    }
+    return new TimedChangeLookup(context).atHolder(number, request);
+  }
+
+  private List<TimedChangeInfo> inHeldGroup(
+      Actor actor, GroupContext group, ListTimedChangesRequest request) {
+    if (!request.getOrigin().isEmpty()) {
+      return new TimedChangeLookup(context).inZone(group, Arguments.zone(request.getOrigin()));
+    }
+    var isReadable = actor.scope().readable(context.clusterSettings(), actor.apiKey());
+    var changes = new ArrayList<TimedChangeInfo>();
+    for (var zone : group.store().current().zones()) {
+      var version = zone.held();
+      // During a move, the former group still has a copy.
+      if (version != null
+          && !version.notes().isEmpty()
+          && isReadable.test(zone.id())
+          && context.locator().groupOf(zone.id()).orElse(-1) == group.number()) {
+        changes.addAll(new TimedChangeLookup(context).inZone(group, zone.id()));
+      }
+    }
+    return changes;
+  }
+}

@@ -1,0 +1,179 @@
+package io.swarmdns.admin.model;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// A timed change of one TXT RRset.
+///
+/// @param before with `isPartial`, only the removed records
+/// @param after with `isPartial`, only the added records
+/// @param endMillis 0 for a permanent change
+record ModelTimedChange(
+    String owner,
+    Data before,
+    Data after,
+    boolean isPartial,
+    long startMillis,
+    long endMillis,
+    boolean lowersTtl,
+    Stage stage,
+    boolean isStopped) {
+
+  static final int TTL = 3_600;
+  static final int LOW_TTL = 30;
+  static final long HOUR_MILLIS = Duration.ofHours(1).toMillis();
+
+  enum Stage {
+    WAITING,
+    LOWERED,
+    STARTED
+  }
+
+  /// The content of an RRset.
+  record Data(int ttl, Set<String> records) {
+    static final Data NONE = new Data(0, Set.of());
+
+    Data {
+      records = new TreeSet<>(records);
+      ttl = records.isEmpty() ? 0 : ttl;
+    }
+
+    Data withTtl(int next) {
+      return new Data(next, records);
+    }
+
+    Data plus(Data other) {
+      var all = new TreeSet<>(records);
+      all.addAll(other.records);
+      return new Data(records.isEmpty() ? other.ttl : ttl, all);
+    }
+
+    Data minus(Data other) {
+      var rest = new TreeSet<>(records);
+      rest.removeAll(other.records);
+      return new Data(ttl, rest);
+    }
+  }
+
+  /// The result of a step.
+  ///
+  /// @param event the word by which the zone's history names the step
+  /// @param change empty if the change has ended
+  record Result(String event, Optional<ModelTimedChange> change, Data data) {}
+
+  boolean isTemporary() {
+    return endMillis != 0;
+  }
+
+  boolean isInEffect() {
+    return !isStopped && stage != Stage.WAITING;
+  }
+
+  Data low(Data data) {
+    return lowersTtl && data.ttl > LOW_TTL ? data.withTtl(LOW_TTL) : data;
+  }
+
+  /// The content that the steps so far have produced, unless the change is partial.
+  Data expected() {
+    return switch (stage) {
+      case WAITING -> before;
+      case LOWERED -> low(before);
+      case STARTED -> low(after);
+    };
+  }
+
+  private boolean lowersNext() {
+    return stage == Stage.WAITING && !low(before).equals(before);
+  }
+
+  long dueMillis() {
+    if (stage == Stage.STARTED) {
+      return isTemporary() ? endMillis : startMillis + HOUR_MILLIS;
+    }
+    return lowersNext()
+        ? startMillis - Duration.ofSeconds(before.ttl).plusMinutes(5).toMillis()
+        : startMillis;
+  }
+
+  private Optional<ModelTimedChange> at(Stage next) {
+    return Optional.of(
+        new ModelTimedChange(
+            owner, before, after, isPartial, startMillis, endMillis, lowersTtl, next, false));
+  }
+
+  /// Returns the change after it was stopped without a change of the TTL.
+  ModelTimedChange held() {
+    return new ModelTimedChange(
+        owner, before, after, isPartial, startMillis, endMillis, lowersTtl, stage, true);
+  }
+
+  /// Runs the next step, or stops the change.
+  Result step(Data now, long nowMillis) {
+    if (stage == Stage.STARTED) {
+      return isTemporary() ? revert(now).orElseGet(() -> stop(now)) : restoreTtl(now);
+    }
+    boolean isLate =
+        nowMillis > startMillis + HOUR_MILLIS || (isTemporary() && nowMillis >= endMillis);
+    if (isLate || !maySwitch(now)) {
+      return stop(now);
+    }
+    if (lowersNext()) {
+      return new Result("lowers", at(Stage.LOWERED), low(now));
+    }
+    return new Result(
+        "switches",
+        at(Stage.STARTED).filter(_ -> isTemporary() || !low(after).equals(after)),
+        isPartial ? now.minus(before).plus(after) : low(after));
+  }
+
+  private boolean maySwitch(Data now) {
+    if (isPartial) {
+      return !isTemporary()
+          || (now.minus(after).equals(now) && now.records.containsAll(before.records));
+    }
+    return now.equals(expected())
+        || (!isTemporary() && (now.equals(after) || now.equals(low(after))));
+  }
+
+  /// Returns empty if the revert would overwrite a later change.
+  Optional<Result> revert(Data now) {
+    if (isPartial) {
+      return Optional.of(new Result("reverted", Optional.empty(), now.minus(after).plus(before)));
+    }
+    return Optional.of(new Result("reverted", Optional.empty(), before))
+        .filter(_ -> now.equals(expected()) || now.equals(before) || now.equals(low(before)));
+  }
+
+  private Result restoreTtl(Data now) {
+    return now.ttl == LOW_TTL || now.ttl == after.ttl
+        ? new Result("restores", Optional.empty(), withOriginalTtl(now))
+        : stop(now);
+  }
+
+  Data withOriginalTtl(Data now) {
+    var original = stage == Stage.STARTED ? after : before;
+    return now.ttl == expected().ttl && !original.equals(Data.NONE)
+        ? now.withTtl(original.ttl)
+        : now;
+  }
+
+  private Result stop(Data now) {
+    var stopped =
+        new ModelTimedChange(
+            owner, before, after, isPartial, startMillis, endMillis, false, stage, true);
+    return new Result("stopped", Optional.of(stopped), withOriginalTtl(now));
+  }
+
+  /// The state that `ListTimedChanges` reports.
+  String state() {
+    if (isStopped) {
+      return "STOPPED";
+    }
+    if (stage != Stage.STARTED) {
+      return "SCHEDULED";
+    }
+    return isTemporary() ? "TEMPORARY" : "SWITCHED";
+  }
+}

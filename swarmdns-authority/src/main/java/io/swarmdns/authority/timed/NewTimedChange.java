@@ -1,0 +1,263 @@
+package io.swarmdns.authority.timed;
+
+import io.swarmdns.proto.Refused.Kind;
+import io.swarmdns.proto.StoredTimedChange;
+import io.swarmdns.proto.TextProblem;
+import io.swarmdns.proto.Timing;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.DerivedData;
+import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.OwnerLookup;
+import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Computes the timetable of a new timed change, checks it against the zone's other timed changes,
+/// and finds likely mistakes. The caller must hold a lease on the zone version.
+///
+/// @param nowMillis the cluster's time
+/// @param cachedSeconds how long caches may still hold the answers that have been given so far
+public record NewTimedChange(
+    ZoneVersion zone,
+    NameHash hasher,
+    List<TimedRRset> rrsets,
+    Timing timing,
+    long nowMillis,
+    int cachedSeconds) {
+
+  public static final int PER_ZONE_MAX = 1_000;
+
+  /// The limit for the stored form of one change, and for all changes of one RRset. Every later
+  /// step must fit into a log entry, with the records and their signatures.
+  static final int BYTES_MAX = 60_000;
+
+  private static final Duration LEAD_TIME_MAX = Duration.ofDays(3_653);
+
+  /// Allows for an election, and for secondary servers that have to transfer the lowered TTL.
+  private static final Duration LOWERING_MARGIN = Duration.ofMinutes(5);
+
+  /// Checks a timing independently of the records.
+  public static void check(ZoneId zone, Timing timing, long nowMillis) throws TimedChangeRefused {
+    if (!timing.hasAtMillis() && !timing.hasForSeconds()) {
+      throw malformed(zone, "a timed change needs a time, a period or both");
+    }
+    if (timing.hasForSeconds()
+        && (timing.getForSeconds() <= 0 || timing.getForSeconds() > LEAD_TIME_MAX.toSeconds())) {
+      throw malformed(zone, "the period must be between one second and ten years");
+    }
+    if (timing.hasLowerTtlSeconds() && !timing.hasAtMillis()) {
+      throw malformed(zone, "a TTL can be lowered in advance only for a scheduled change");
+    }
+    if (timing.getLowerTtlSeconds() < 0) {
+      throw malformed(zone, "the lowered TTL exceeds the maximum of " + Integer.MAX_VALUE);
+    }
+    long atMillis = timing.getAtMillis();
+    if (atMillis < 0 || atMillis > nowMillis + LEAD_TIME_MAX.toMillis()) {
+      throw malformed(zone, "the time is more than ten years in the future");
+    }
+    if (timing.hasAtMillis() && atMillis <= nowMillis) {
+      throw new TimedChangeRefused(
+          Kind.INVALID,
+          zone,
+          "the time %s is in the past; the cluster's time is %s"
+              .formatted(TimedChange.time(atMillis), TimedChange.time(nowMillis)),
+          "");
+    }
+  }
+
+  private static TimedChangeRefused malformed(ZoneId zone, String problem) {
+    return new TimedChangeRefused(Kind.MALFORMED, zone, problem, "");
+  }
+
+  /// Returns the change before its first step.
+  ///
+  /// @param author the ID, the comment, the overrides and the fields that describe the author
+  public TimedChange build(StoredTimedChange author) throws TimedChangeRefused {
+    var header =
+        author.toBuilder().setStartMillis(startMillis()).setCachedUntilMillis(cachedUntilMillis());
+    if (timing.hasForSeconds()) {
+      header.setEndMillis(startMillis() + timing.getForSeconds() * 1_000L);
+    }
+    if (lowers(TimedRRset::before) || lowers(TimedRRset::after)) {
+      header.setLowerTtlSeconds(timing.getLowerTtlSeconds());
+    }
+    if (lowers(TimedRRset::before)) {
+      header.setLowerMillis(lowerMillis());
+    }
+    var change = new TimedChange(header.build(), rrsets);
+    checkRecords();
+    checkOtherChanges();
+    checkSize(change);
+    return change;
+  }
+
+  private long startMillis() {
+    return timing.hasAtMillis() ? timing.getAtMillis() : nowMillis;
+  }
+
+  private long lowerMillis() {
+    long leadMillis = longestTtl(TimedRRset::before) * 1_000L + LOWERING_MARGIN.toMillis();
+    return Math.max(nowMillis, startMillis() - leadMillis);
+  }
+
+  private boolean lowers(Function<TimedRRset, @Nullable RRsetData> state) {
+    return timing.hasLowerTtlSeconds() && longestTtl(state) > timing.getLowerTtlSeconds();
+  }
+
+  private int longestTtl(Function<TimedRRset, @Nullable RRsetData> state) {
+    int longest = 0;
+    for (var rrset : rrsets) {
+      var data = state.apply(rrset);
+      longest = data == null ? longest : Math.max(longest, data.ttlSeconds());
+    }
+    return longest;
+  }
+
+  /// Returns how long caches can hold the answers of one state: its records, or the negative answer
+  /// for a name that has none.
+  private int cacheSeconds(Function<TimedRRset, @Nullable RRsetData> state) {
+    int positive = lowers(state) ? timing.getLowerTtlSeconds() : longestTtl(state);
+    var withRecords = new HashSet<DomainName>();
+    rrsets.stream()
+        .filter(it -> state.apply(it) != null)
+        .forEach(it -> withRecords.add(it.owner()));
+    return rrsets.stream().allMatch(rrset -> withRecords.contains(rrset.owner()))
+        ? positive
+        : Math.max(positive, negativeTtl());
+  }
+
+  /// RFC 2308 §3: the lower of the SOA record's TTL and its MINIMUM field.
+  private int negativeTtl() {
+    var apex = DerivedData.authored(zone, zone.origin(), new OwnerLookup(hasher));
+    var soa = Objects.requireNonNull(apex.get(RrType.SOA));
+    byte[] rdata = soa.records().getFirst();
+    int minimum = ByteBuffer.wrap(rdata).getInt(rdata.length - Integer.BYTES);
+    return (int) Math.min(soa.ttlSeconds(), Integer.toUnsignedLong(minimum));
+  }
+
+  private long cachedUntilMillis() {
+    return Math.max(
+        startMillis() + cacheSeconds(TimedRRset::before) * 1_000L, earlierAnswersExpireMillis());
+  }
+
+  /// Returns when the answers with the former, higher TTLs will have expired.
+  private long earlierAnswersExpireMillis() {
+    long ofRecords =
+        lowers(TimedRRset::before) ? lowerMillis() + longestTtl(TimedRRset::before) * 1_000L : 0;
+    return Math.max(ofRecords, nowMillis + cachedSeconds * 1_000L);
+  }
+
+  private void checkRecords() throws TimedChangeRefused {
+    if (rrsets.isEmpty()) {
+      throw refused(
+          Kind.INVALID,
+          "the change has no effect on the present records, so it cannot be timed",
+          "for pending changes, see swarmctl change list " + zone.id());
+    }
+    if (rrsets.stream().anyMatch(rrset -> rrset.type() == RrType.SOA)) {
+      throw refused(Kind.INVALID, "a timed change cannot change the SOA record", "");
+    }
+  }
+
+  private void checkOtherChanges() throws TimedChangeRefused {
+    for (var rrset : rrsets) {
+      for (var other : TimedNotes.parts(zone.notes(), rrset.owner(), rrset.type())) {
+        if (!rrset.isCompatible(other.rrsets().getFirst())) {
+          throw refused(
+              Kind.INVALID,
+              "%s already has %s".formatted(rrset, other),
+              "confirm or cancel that change first, for example with: swarmctl change cancel %s %s"
+                  .formatted(zone.id(), other.id()));
+        }
+      }
+    }
+    if (TimedNotes.changes(zone.notes()).size() >= PER_ZONE_MAX) {
+      throw refused(
+          Kind.TOO_LARGE,
+          "the zone has reached the limit of %,d timed changes".formatted(PER_ZONE_MAX),
+          "combine changes with swarmctl record batch, or cancel some");
+    }
+  }
+
+  private void checkSize(TimedChange change) throws TimedChangeRefused {
+    long totalBytes = 0;
+    for (var rrset : rrsets) {
+      int bytes = rrset.encode(change.header()).length;
+      totalBytes += bytes;
+      var others = zone.notes().at(rrset.owner()).get(NoteKind.TIMED.on(rrset.type()));
+      if (others != null
+          && bytes + others.records().stream().mapToInt(it -> it.length).sum() > BYTES_MAX) {
+        throw refused(
+            Kind.TOO_LARGE,
+            "the timed changes of %s exceed the limit of %,d bytes".formatted(rrset, BYTES_MAX),
+            "wait until some have ended, or cancel some");
+      }
+    }
+    if (totalBytes > BYTES_MAX) {
+      throw refused(
+          Kind.TOO_LARGE,
+          "the timed change is too large to store: it has %,d bytes including the data that it replaces, but the limit is %,d"
+              .formatted(totalBytes, BYTES_MAX),
+          "split it into several timed changes");
+    }
+  }
+
+  private TimedChangeRefused refused(Kind kind, String problem, String advice) {
+    return new TimedChangeRefused(kind, zone.id(), problem, advice);
+  }
+
+  public List<TextProblem> warnings() {
+    var warnings = new ArrayList<TextProblem>();
+    long lateMillis =
+        earlierAnswersExpireMillis() - startMillis() - timing.getLowerTtlSeconds() * 1_000L;
+    if (timing.hasLowerTtlSeconds() && lateMillis > 0) {
+      warnings.add(
+          warning(
+              "time-too-close",
+              "the time is too close for the lowered TTL to take effect: caches can hold old answers until "
+                  + TimedChange.time(cachedUntilMillis()),
+              "to avoid that, schedule the change after "
+                  + TimedChange.time(startMillis() + lateMillis)));
+    } else if (timing.hasLowerTtlSeconds()
+        && !lowers(TimedRRset::before)
+        && !lowers(TimedRRset::after)) {
+      warnings.add(
+          warning(
+              "ttl-not-lowered",
+              "no TTL is lowered, because none of the affected records has a TTL above "
+                  + timing.getLowerTtlSeconds(),
+              ""));
+    }
+    int newSeconds = cacheSeconds(TimedRRset::after);
+    if (timing.hasForSeconds() && newSeconds > timing.getForSeconds()) {
+      warnings.add(
+          warning(
+              "ttl-outlasts-period",
+              "caches can hold the temporary answers for %d s, which is longer than the period of %d s"
+                  .formatted(newSeconds, timing.getForSeconds()),
+              newSeconds == longestTtl(TimedRRset::after)
+                  ? "give the temporary records a lower TTL"
+                  : ""));
+    }
+    return warnings;
+  }
+
+  private TextProblem warning(String code, String message, String advice) {
+    return TextProblem.newBuilder()
+        .setCode(code)
+        .setZone(zone.id().toString())
+        .setMessage(message)
+        .setAdvice(advice)
+        .build();
+  }
+}

@@ -1,0 +1,152 @@
+package io.swarmdns.authority.timed;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.swarmdns.proto.StoredTimedChange;
+import io.swarmdns.proto.StoredTimedRRset;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.store.ZoneNotes;
+import io.swarmdns.zone.text.RecordTable;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Reads and writes the notes of the kind [NoteKind#TIMED]. The note of an RRset has one record for
+/// each timed change of that RRset. The records of one change have the same header.
+public final class TimedNotes {
+  private static final Comparator<TimedChange> ORDER =
+      Comparator.comparingLong((TimedChange change) -> change.header().getStartMillis())
+          .thenComparing(TimedChange::id);
+
+  private TimedNotes() {}
+
+  /// Returns the timed changes of a zone, by the time of their switch.
+  public static List<TimedChange> changes(ZoneNotes notes) {
+    var headers = new HashMap<String, StoredTimedChange>();
+    var rrsets = new HashMap<String, List<TimedRRset>>();
+    notes.forEach((owner, type, note) -> {
+      if (NoteKind.TIMED.has(type)) {
+        for (var part : parts(owner, type, note)) {
+          headers.putIfAbsent(part.id(), part.header());
+          rrsets.computeIfAbsent(part.id(), _ -> new ArrayList<>()).addAll(part.rrsets());
+        }
+      }
+    });
+    var changes = new ArrayList<TimedChange>();
+    headers.forEach(
+        (id, header) -> changes.add(new TimedChange(header, rrsets.getOrDefault(id, List.of()))));
+    changes.sort(ORDER);
+    return changes;
+  }
+
+  public static Optional<TimedChange> find(ZoneNotes notes, String id) {
+    return changes(notes).stream().filter(change -> change.id().equals(id)).findFirst();
+  }
+
+  /// Returns the timed changes of one RRset, each reduced to this RRset.
+  public static List<TimedChange> parts(ZoneNotes notes, DomainName owner, int type) {
+    return parts(owner, NoteKind.TIMED.on(type), notes.at(owner).get(NoteKind.TIMED.on(type)));
+  }
+
+  /// Like the other overload, for the content of a note.
+  ///
+  /// @throws IllegalArgumentException if the note is malformed
+  public static List<TimedChange> parts(DomainName owner, int noteType, @Nullable RRsetData note) {
+    return note == null
+        ? List.of()
+        : note.records().stream().map(record -> decode(owner, noteType, record)).toList();
+  }
+
+  private static TimedChange decode(DomainName owner, int noteType, byte[] record) {
+    try {
+      var stored = StoredTimedRRset.parseFrom(record);
+      var rrset =
+          new TimedRRset(
+              owner, NoteKind.recordType(noteType), stored.toBuilder().clearChange().build());
+      return new TimedChange(stored.getChange(), List.of(rrset));
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalArgumentException("a timed change of " + owner + " is malformed", e);
+    }
+  }
+
+  /// Checks a note that comes from a client.
+  ///
+  /// @throws IllegalArgumentException if the note is malformed
+  public static void validate(DomainName owner, int noteType, RRsetData note) {
+    for (var part : parts(owner, noteType, note)) {
+      var rrset = part.rrsets().getFirst();
+      if (!part.id().matches("[0-9a-f]{8}")
+          || part.header().getStage() == StoredTimedChange.Stage.UNRECOGNIZED
+          || part.header().getLowerTtlSeconds() < 0
+          || rrset.type() == RrType.SOA
+          || !isValid(rrset, rrset.before())
+          || !isValid(rrset, rrset.after())) {
+        throw new IllegalArgumentException("a timed change of " + rrset + " is malformed");
+      }
+    }
+  }
+
+  private static boolean isValid(TimedRRset rrset, @Nullable RRsetData data) {
+    var form = RecordTable.form(rrset.type());
+    return data == null
+        || (data.ttlSeconds() >= 0
+            && (rrset.isPartial() || !data.records().isEmpty())
+            && data.records().stream().allMatch(record -> form.fits(record, record.length)));
+  }
+
+  /// Returns the changes of the notes that store, update or remove a timed change.
+  ///
+  /// @param next the change as it is to be stored; empty to remove it
+  static List<RRsetChange> writes(ZoneNotes notes, TimedChange change, Optional<TimedChange> next) {
+    var writes = new ArrayList<RRsetChange>();
+    for (var rrset : change.rrsets()) {
+      int type = NoteKind.TIMED.on(rrset.type());
+      var note = notes.at(rrset.owner()).get(type);
+      var parts = new ArrayList<>(parts(rrset.owner(), type, note));
+      parts.removeIf(part -> part.id().equals(change.id()));
+      next.ifPresent(stored -> parts.add(new TimedChange(stored.header(), List.of(rrset))));
+      writes.add(new RRsetChange(rrset.owner(), type, note, note(type, parts)));
+    }
+    return writes;
+  }
+
+  private static @Nullable RRsetData note(int type, List<TimedChange> parts) {
+    var records =
+        parts.stream().map(part -> part.rrsets().getFirst().encode(part.header())).toList();
+    return records.isEmpty() ? null : RRsetData.of(type, 0, records);
+  }
+
+  /// Adapts the changes of an undo or a rollback. A timed change that they bring back, or return to
+  /// an earlier stage, is stopped, because it would otherwise repeat a step.
+  public static List<RRsetChange> rewound(Collection<RRsetChange> changes, ZoneNotes current) {
+    var reason = Optional.of("an undo or a rollback has returned it to an earlier state");
+    return changes.stream()
+        .map(change ->
+            NoteKind.TIMED.has(change.type()) ? returning(change, current, _ -> reason) : change)
+        .toList();
+  }
+
+  /// Stops timed changes that a change of a note brings back.
+  ///
+  /// @param stopReason applied to each running change that the current note lacks in this form
+  public static RRsetChange returning(
+      RRsetChange change, ZoneNotes current, Function<TimedChange, Optional<String>> stopReason) {
+    var owner = change.owner();
+    int type = change.type();
+    var present = parts(owner, type, current.at(owner).get(type));
+    var parts = new ArrayList<>(parts(owner, type, change.after()));
+    parts.replaceAll(part ->
+        part.isStopped() || present.contains(part)
+            ? part
+            : stopReason.apply(part).map(part::stopped).orElse(part));
+    return new RRsetChange(owner, type, change.before(), note(type, parts));
+  }
+}

@@ -1,0 +1,114 @@
+package io.swarmdns.authority.timed;
+
+import io.swarmdns.proto.TextProblem;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.text.RecordTypes;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+
+/// Tells the author of an edit about the timed changes that the edit concerns. The caller must hold
+/// a lease on the zone version.
+///
+/// @param zone the version that includes the edit
+public record TimedWarnings(ZoneVersion zone, NameHash hasher) {
+  static final String CODE = "timed-change";
+
+  /// Returns the warnings about an edit's changes.
+  public List<TextProblem> of(List<RRsetChange> changes) {
+    var warnings = new ArrayList<TextProblem>();
+    if (zone.notes().isEmpty()) {
+      return warnings;
+    }
+    var written = new HashSet<String>();
+    for (var change : changes) {
+      if (NoteKind.TIMED.has(change.type())) {
+        var former = TimedNotes.parts(change.owner(), change.type(), change.before());
+        for (var part : TimedNotes.parts(change.owner(), change.type(), change.after())) {
+          if (!former.contains(part) && written.add(part.id()) && part.isStopped()) {
+            warnings.add(stopped(part));
+          }
+        }
+      }
+    }
+    for (var change : changes) {
+      if (!NoteKind.isNote(change.type()) || RrType.isPseudo(change.type())) {
+        for (var part : TimedNotes.parts(zone.notes(), change.owner(), change.type())) {
+          if (!written.contains(part.id())) {
+            warnings.add(afterWrite(part));
+          }
+        }
+      }
+    }
+    return warnings;
+  }
+
+  private TextProblem stopped(TimedChange part) {
+    return about(
+            part,
+            "timed change %s has stopped: %s".formatted(part.id(), part.header().getStopReason()))
+        .setAdvice("to remove it, run: " + command(part.isStarted() ? "confirm" : "cancel", part))
+        .build();
+  }
+
+  private TextProblem afterWrite(TimedChange part) {
+    var rrset = part.rrsets().getFirst();
+    if (!part.isStopped() && new TimedSteps(zone, hasher).conflict(part).isPresent()) {
+      return about(part, "%s has %s, which will now stop".formatted(rrset, part))
+          .setAdvice("to end it, run: " + command(part.isStarted() ? "confirm" : "cancel", part))
+          .build();
+    }
+    return about(part, "%s has %s".formatted(rrset, part)).setInformational(true).build();
+  }
+
+  /// Returns the warnings for an edit that has had no effect on an RRset. Its author may believe
+  /// that the records are now permanent.
+  ///
+  /// @param type [RrType#ANY] for all RRsets of the name
+  public List<TextProblem> ofUnchanged(DomainName owner, int type) {
+    var warnings = new ArrayList<TextProblem>();
+    var parts = new ArrayList<TimedChange>();
+    zone.notes()
+        .at(owner)
+        .forEach((noteType, note) -> {
+          if (type == RrType.ANY
+              ? NoteKind.TIMED.has(noteType)
+              : noteType == NoteKind.TIMED.on(type)) {
+            parts.addAll(TimedNotes.parts(owner, noteType, note));
+          }
+        });
+    for (var part : parts) {
+      if (!part.isStopped()) {
+        var advice =
+            part.isStarted()
+                ? "to keep the present records, run: " + command("confirm", part)
+                : "to drop it, run: " + command("cancel", part);
+        var message = "%s still has %s".formatted(part.rrsets().getFirst(), part);
+        warnings.add(about(part, message).setAdvice(advice).build());
+      }
+    }
+    return warnings;
+  }
+
+  private String command(String action, TimedChange change) {
+    return "swarmctl change %s %s %s".formatted(action, zone.id(), change.id());
+  }
+
+  private TextProblem.Builder about(TimedChange part, String message) {
+    return about(zone, part.rrsets().getFirst(), message);
+  }
+
+  static TextProblem.Builder about(ZoneVersion zone, TimedRRset rrset, String message) {
+    return TextProblem.newBuilder()
+        .setCode(CODE)
+        .setZone(zone.id().toString())
+        .setOwner(rrset.owner().toString())
+        .setType(RecordTypes.name(rrset.type()))
+        .setMessage(message);
+  }
+}

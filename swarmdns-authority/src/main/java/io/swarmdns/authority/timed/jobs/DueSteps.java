@@ -1,0 +1,223 @@
+package io.swarmdns.authority.timed.jobs;
+
+import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.edit.EditRequest;
+import io.swarmdns.authority.jobs.JobContext;
+import io.swarmdns.authority.settings.Guard;
+import io.swarmdns.authority.state.ChangeSources;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.Submissions;
+import io.swarmdns.authority.timed.TimedAuthors;
+import io.swarmdns.authority.timed.TimedChange;
+import io.swarmdns.authority.timed.TimedChange.Step;
+import io.swarmdns.authority.timed.TimedNotes;
+import io.swarmdns.authority.timed.TimedObstacles;
+import io.swarmdns.authority.timed.TimedRRset;
+import io.swarmdns.authority.timed.TimedRequests;
+import io.swarmdns.authority.timed.TimedSteps;
+import io.swarmdns.proto.HistoryRecord.Source;
+import io.swarmdns.proto.Refused;
+import io.swarmdns.proto.SubmitRequest;
+import io.swarmdns.system.TaskMonitor;
+import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.UpdatedRRsets;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// One round of the [TimedChangeJob] in one zone. Each due step is a separate edit in the name of
+/// its author, so that it can fail and be undone alone. Not thread-safe.
+final class DueSteps {
+  private static final Logger LOG = LoggerFactory.getLogger(DueSteps.class);
+
+  /// A switch that is later than this may come at a time when nobody expects it.
+  private static final Duration LATENESS_MAX = Duration.ofHours(1);
+
+  private static final int STEPS_MAX = 16;
+
+  private static final Set<Source> RESTORES =
+      Set.of(Source.UNDELETE, Source.RESTORE, Source.RECOVERY);
+
+  /// The rejections that a retry would repeat.
+  private static final Set<Refused.Kind> FINAL =
+      Set.of(
+          Refused.Kind.GUARDED,
+          Refused.Kind.INVALID,
+          Refused.Kind.MALFORMED,
+          Refused.Kind.NOT_ALLOWED,
+          Refused.Kind.TOO_LARGE);
+
+  private final JobContext context;
+  private final GroupContext group;
+  private final ZoneId id;
+  private final long nowMillis;
+  private final List<Attempt> attempts = new ArrayList<>();
+
+  /// Each action is the fallback if the leader rejects the one before it.
+  private enum Action {
+    ADVANCE,
+    /// Stops the change, and restores its lowered TTL.
+    STOP,
+    /// Stops the change, and leaves all records unchanged.
+    HOLD
+  }
+
+  private record Attempt(
+      TimedChange change, Action action, String reason, CompletableFuture<EditOutcome> outcome) {}
+
+  DueSteps(JobContext context, GroupContext group, ZoneId id, long nowMillis) {
+    this.context = context;
+    this.group = group;
+    this.id = id;
+    this.nowMillis = nowMillis;
+  }
+
+  /// Submits the steps that are due. Changes that share an RRset take turns, because each edit
+  /// expects that RRset's note to be unchanged.
+  void submit(ZoneVersion zone, List<TimedChange> running) {
+    var due = running.stream().filter(change -> change.dueMillis() <= nowMillis).toList();
+    long restoredMillis =
+        lastRestoreMillis(due.stream().mapToLong(TimedChange::dueMillis).min().orElse(nowMillis));
+    var obstacles = new TimedObstacles(context.cluster(), zone, group.store().hasher());
+    var busy = new HashSet<UpdatedRRsets.Key>();
+    for (var change : due) {
+      var keys = change.rrsets().stream().map(TimedRRset::key).toList();
+      if (attempts.size() < STEPS_MAX && Collections.disjoint(busy, keys)) {
+        busy.addAll(keys);
+        var obstacle = lateness(change).or(() -> obstacles.of(change));
+        if (change.dueMillis() <= restoredMillis) {
+          attempts.add(submit(zone, change, Action.HOLD, TimedChange.OVERDUE_AFTER_RESTORE));
+        } else {
+          var action = obstacle.isPresent() ? Action.STOP : Action.ADVANCE;
+          attempts.add(submit(zone, change, action, obstacle.orElse("")));
+        }
+      }
+    }
+  }
+
+  /// Returns the time of the zone's last restore, or 0 if there was none since the given time.
+  private long lastRestoreMillis(long sinceMillis) {
+    for (var record : group.state().history(id).orElse(List.of())) {
+      if (record.getTimeMillis() < sinceMillis) {
+        break;
+      }
+      if (RESTORES.contains(ChangeSources.of(record))) {
+        return record.getTimeMillis();
+      }
+    }
+    return 0;
+  }
+
+  private Optional<String> lateness(TimedChange change) {
+    long startMillis = change.dueMillis(Step.SWITCH);
+    boolean isMissed =
+        nowMillis > startMillis + LATENESS_MAX.toMillis()
+            || (change.isTemporary() && nowMillis >= change.dueMillis(Step.REVERT));
+    return isMissed && !change.isStarted()
+        ? Optional.of(
+            "the switch was due at %s, but the cluster could not make it before %s"
+                .formatted(TimedChange.time(startMillis), TimedChange.time(nowMillis)))
+        : Optional.empty();
+  }
+
+  private Attempt submit(ZoneVersion zone, TimedChange change, Action action, String reason) {
+    var steps = new TimedSteps(zone, group.store().hasher());
+    var request =
+        switch (action) {
+          case ADVANCE -> request(change, event(change.nextStep()), steps.advance(change));
+          case STOP -> request(change, "stopped", steps.stop(change, reason));
+          case HOLD -> request(change, "stopped", steps.hold(change, reason));
+        };
+    if (action != Action.ADVANCE || change.isStarted()) {
+      request.setRestoresRecords(true).getChangesetBuilder().clearOverride();
+      if (request.getByOwner()) {
+        request.getChangesetBuilder().addOverride(Guard.LOCKED.toString());
+      }
+    }
+    return new Attempt(change, action, reason, group.leader().submit(request.build()));
+  }
+
+  private static String event(Step step) {
+    return switch (step) {
+      case LOWER_TTL -> "lowers the TTL";
+      case SWITCH -> "switches the records";
+      case REVERT -> "reverted";
+      case RESTORE_TTL -> "restores the TTL";
+    };
+  }
+
+  private SubmitRequest.Builder request(
+      TimedChange change, String event, List<RRsetChange> changes) {
+    var header = change.header();
+    var request =
+        SubmitRequest.newBuilder()
+            .setAuthor(header.getAuthor())
+            .setApiKey(header.getBySession() ? "" : header.getApiKey())
+            .setByOwner(TimedAuthors.overridesLocks(header))
+            .setAllZonesAllowed(!header.getRestricted())
+            .addZonesAllowed(id.toString())
+            .setIncludePrivate(true)
+            .setBulk(true)
+            .setLive(true);
+    request
+        .getChangesetBuilder()
+        .setRequestId(EditRequest.newId(context.random()))
+        .setComment(header.getComment())
+        .addAllOverride(header.getOverrideList());
+    return TimedRequests.complete(request, id, change, event, changes);
+  }
+
+  /// Waits for the outcomes, and stops the changes whose steps the leader has rejected.
+  ///
+  /// @return whether every edit was committed
+  boolean await() throws InterruptedException {
+    boolean isComplete = true;
+    for (var attempt : attempts) {
+      isComplete &= await(attempt);
+    }
+    return isComplete;
+  }
+
+  private boolean await(Attempt attempt) throws InterruptedException {
+    var change = attempt.change();
+    var outcome = Submissions.await(attempt.outcome());
+    if (outcome instanceof EditOutcome.Committed) {
+      if (attempt.action() != Action.ADVANCE) {
+        LOG.warn("timed change {} of zone {} has stopped: {}", change.id(), id, attempt.reason());
+      }
+      return true;
+    }
+    var kind = outcome instanceof EditOutcome.Rejected(var refused) ? refused.getKind() : null;
+    if (kind != null && FINAL.contains(kind) && attempt.action() != Action.HOLD) {
+      var fallback = fallback(attempt, outcome);
+      return fallback.isPresent() && await(fallback.get());
+    }
+    TaskMonitor.failRun(
+        "cannot continue timed change %s: %s".formatted(change.id(), outcome.text()));
+    return false;
+  }
+
+  /// Returns empty if somebody has changed or ended the timed change in the meantime.
+  private Optional<Attempt> fallback(Attempt rejected, EditOutcome outcome) {
+    var change = rejected.change();
+    try (var zone = group.store().lease(id).orElse(null)) {
+      if (zone == null
+          || TimedNotes.find(zone.get().notes(), change.id()).filter(change::equals).isEmpty()) {
+        return Optional.empty();
+      }
+      return Optional.of(
+          rejected.action() == Action.ADVANCE
+              ? submit(zone.get(), change, Action.STOP, "the step was refused: " + outcome.text())
+              : submit(zone.get(), change, Action.HOLD, rejected.reason()));
+    }
+  }
+}

@@ -1,0 +1,127 @@
+package io.swarmdns.authority.timed.jobs;
+
+import io.swarmdns.authority.jobs.GroupEvents;
+import io.swarmdns.authority.jobs.JobContext;
+import io.swarmdns.authority.jobs.JobScheduler;
+import io.swarmdns.authority.jobs.JobScheduler.KeyedJob;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.timed.TimedChange;
+import io.swarmdns.authority.timed.TimedNotes;
+import io.swarmdns.authority.timed.TimedObstacles;
+import io.swarmdns.system.NodeClock;
+import io.swarmdns.system.TaskMonitor;
+import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.jspecify.annotations.Nullable;
+
+/// Runs the steps of timed changes in the zones that this node leads, once the clocks of most nodes
+/// say that they are due. The job keeps no progress of its own, so any leader can continue.
+/// Thread-safe.
+public final class TimedChangeJob implements GroupEvents.Listener {
+  private static final Duration RETRY = Duration.ofSeconds(1);
+
+  /// Enough to fill the leader's batches of bulk edits when many zones are due together.
+  private static final int CONCURRENT_MAX = 256;
+
+  /// Limits the delay after a correction of the clocks, and the age of the reported problems.
+  private static final Duration WAIT_MAX = Duration.ofMinutes(1);
+
+  /// A burst of edits shares one pass over the zone's notes.
+  private static final Duration BATCH_DELAY = Duration.ofMillis(250);
+
+  private final JobContext context;
+  private final NodeClock clock;
+  private final KeyedJob<ZoneId> job;
+
+  /// Has an entry for each led zone with timed changes.
+  private final Map<ZoneId, List<String>> problems = new ConcurrentSkipListMap<>();
+
+  /// A timed change that has stopped, or that will stop at its next step.
+  public record Problem(ZoneId zone, String text) {}
+
+  public TimedChangeJob(JobContext context, NodeClock clock) {
+    this.context = context;
+    this.clock = clock;
+    job = context.scheduler().addKeyedJob("timed changes", CONCURRENT_MAX, RETRY, this::run);
+  }
+
+  public void start() {
+    context.events().subscribe(this);
+  }
+
+  @Override
+  public void zoneArrived(ZoneVersion zone) {
+    if (!zone.notes().isEmpty()) {
+      job.schedule(zone.id(), Duration.ZERO);
+    }
+  }
+
+  @Override
+  public void zoneChanged(
+      int group, ZoneId zone, @Nullable ZoneVersion before, @Nullable ZoneVersion after) {
+    if (context.events().leads(group)
+        && (GroupEvents.changesNotes(before, after) || problems.containsKey(zone))) {
+      job.scheduleWithin(zone, BATCH_DELAY);
+    }
+  }
+
+  private Duration run(ZoneId id) throws InterruptedException {
+    var group = context.ledGroup(id).orElse(null);
+    DueSteps due;
+    long nextMillis;
+    try (var zone = group == null ? null : group.store().lease(id).orElse(null)) {
+      var changes = zone == null ? List.<TimedChange>of() : TimedNotes.changes(zone.get().notes());
+      if (group == null || zone == null || changes.isEmpty()) {
+        problems.remove(id);
+        return JobScheduler.NEVER;
+      }
+      problems.put(id, findProblems(group, zone.get(), changes));
+      var running = changes.stream().filter(change -> !change.isStopped()).toList();
+      if (running.isEmpty()) {
+        return JobScheduler.NEVER;
+      }
+      var now = group.majorityMillis(clock);
+      if (now.isEmpty()) {
+        TaskMonitor.failRun("cannot read the clocks of a majority of the voters");
+        return RETRY;
+      }
+      nextMillis = running.stream().mapToLong(TimedChange::dueMillis).min().orElseThrow();
+      if (nextMillis > now.getAsLong()) {
+        return Duration.ofMillis(Math.min(nextMillis - now.getAsLong(), WAIT_MAX.toMillis()));
+      }
+      due = new DueSteps(context, group, id, now.getAsLong());
+      due.submit(zone.get(), running);
+    }
+    return due.await() ? Duration.ZERO : RETRY;
+  }
+
+  private List<String> findProblems(
+      GroupContext group, ZoneVersion zone, List<TimedChange> changes) {
+    var obstacles = new TimedObstacles(context.cluster(), zone, group.store().hasher());
+    var found = new ArrayList<String>();
+    for (var change : changes) {
+      var subject = "timed change %s of zone %s".formatted(change.id(), zone.id());
+      if (change.isStopped()) {
+        found.add(subject + " has stopped: " + change.header().getStopReason());
+      } else {
+        obstacles.of(change).ifPresent(reason -> found.add(subject + " will stop: " + reason));
+      }
+    }
+    return found;
+  }
+
+  public List<Problem> problems() {
+    var all = new ArrayList<Problem>();
+    problems.forEach((zone, texts) -> {
+      if (context.ledGroup(zone).isPresent()) {
+        texts.forEach(text -> all.add(new Problem(zone, text)));
+      }
+    });
+    return all;
+  }
+}
