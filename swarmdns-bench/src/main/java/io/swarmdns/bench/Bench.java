@@ -10,6 +10,7 @@ import io.swarmdns.bench.change.GuardsBench;
 import io.swarmdns.bench.change.HosterBench;
 import io.swarmdns.bench.change.HttpBench;
 import io.swarmdns.bench.change.OverlayBench;
+import io.swarmdns.bench.change.TimedBench;
 import io.swarmdns.bench.change.UpdateBench;
 import io.swarmdns.bench.cluster.BenchCluster;
 import io.swarmdns.bench.cluster.ExternalCommand;
@@ -96,6 +97,7 @@ import picocli.CommandLine.Spec;
       CatalogBench.class,
       RefreshBench.class,
       DeletionBench.class,
+      TimedBench.class,
       OverlayBench.class,
       SignBench.class,
       SteerBench.class,

@@ -49,7 +49,7 @@ final class TimedEdit {
     this.actor = actor;
     this.request = request;
     group = handlers.group();
-    var operations = TimedOperations.of(request);
+    var operations = TimedOperations.of(actor, request);
     zone = operations.zone();
     long nowMillis = group.majorityMillis(context.clock()).orElseGet(context.clock()::millis);
     NewTimedChange.check(zone, request.getTiming(), nowMillis);

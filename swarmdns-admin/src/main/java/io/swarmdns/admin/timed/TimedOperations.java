@@ -1,5 +1,6 @@
 package io.swarmdns.admin.timed;
 
+import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.authority.timed.TimedChangeRefused;
 import io.swarmdns.proto.Operation;
@@ -16,13 +17,13 @@ import java.util.function.BiPredicate;
 /// The operations of a new timed change.
 record TimedOperations(ZoneId zone, List<Operation> all, boolean lowersTtl) {
 
-  static TimedOperations of(TimedEditRequest request) throws TimedChangeRefused {
+  static TimedOperations of(Actor actor, TimedEditRequest request) throws TimedChangeRefused {
     var edits = request.getEdit().getChangeset().getZonesList();
     if (edits.size() != 1) {
       throw Arguments.invalid("a timed change must concern exactly one zone");
     }
     var edit = edits.getFirst();
-    var zone = Arguments.zone(edit.getOrigin());
+    var zone = actor.requireZone(edit.getOrigin());
     var all = edit.getOperations().getOperationsList();
     if (!edit.hasOperations()
         || edit.getOperations().getDynamic()

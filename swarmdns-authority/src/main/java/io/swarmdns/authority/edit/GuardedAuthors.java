@@ -53,6 +53,9 @@ public final class GuardedAuthors {
         if (!request.getUpdate().isEmpty()) {
           yield Channel.UPDATE;
         }
+        if (request.getLost()) {
+          yield Channel.CLUSTER; // The zone hid the same records of its parent before it was lost.
+        }
         if (request.getRestoresRecords()) {
           yield Channel.REVERT;
         }

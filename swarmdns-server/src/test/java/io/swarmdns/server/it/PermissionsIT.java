@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.proto.TimedEditRequest;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.grpc.Channel;
@@ -107,6 +108,7 @@ class PermissionsIT {
             "GetHistory",
             "GetDiff",
             "ListDeletedZones",
+            "ListTimedChanges",
             "GetAudit",
             "ListGroups",
             "ListAdmins",
@@ -143,7 +145,7 @@ class PermissionsIT {
         "Edit zones",
         Set.of(
             "Edit",
-            "PlanEdit",
+            "PlanEdit", "CreateTimedChange", "PlanTimedChange", "EndTimedChange",
             "Import",
             "MoveZone",
             "ReleaseZone",
@@ -414,6 +416,10 @@ class PermissionsIT {
                   Changeset.newBuilder()
                       .setRequestId(requestId())
                       .addZones(ZoneEdit.newBuilder().setOrigin(zone).setRemove(true)))
+              .build();
+      case TimedEditRequest _ ->
+          TimedEditRequest.newBuilder()
+              .setEdit((EditRequest) request(EditRequest.getDefaultInstance(), node, zone))
               .build();
       case ImportRequest _ ->
           ImportRequest.newBuilder()

@@ -1,0 +1,45 @@
+package io.swarmdns.ctl.typed;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Instant;
+import java.time.ZoneId;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine.TypeConversionException;
+
+class FutureTimeTest {
+  private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "2027-03-01T22:00Z",
+        "2027-03-01t22:00:00z",
+        " 2027-03-01  22:00 UTC ",
+        "2027-03-01 23:00",
+        "2027-03-01T17:00-05:00",
+        "2027-03-02 00:00:00 +0200"
+      })
+  void allSpellingsGiveTheSameTime(String text) {
+    assertEquals(Instant.parse("2027-03-01T22:00:00Z"), FutureTime.parse(text, BERLIN));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2027-10-31T02:30, write 2027-10-31T02:30+02:00 or 2027-10-31T02:30+01:00",
+    "2027-03-28T02:30, does not exist",
+    "2027-03-01, not a date with a time",
+    "22:00, not a date with a time",
+    "2027-02-30T22:00, not a date with a time",
+    "2027-03-01 22:00 CET, not a date with a time",
+    "+999999999-03-01T22:00Z, not a date with a time"
+  })
+  void anUnclearTimeIsRejected(String text, String reason) {
+    var error = assertThrows(TypeConversionException.class, () -> FutureTime.parse(text, BERLIN));
+    assertTrue(error.getMessage().contains(reason), error.getMessage());
+  }
+}

@@ -1,0 +1,362 @@
+package io.swarmdns.admin.model;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.proto.EditRequest;
+import io.swarmdns.proto.ListTimedChangesRequest;
+import io.swarmdns.proto.NotedRRset;
+import io.swarmdns.proto.ReadZoneRequest;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.TimedChangeInfo;
+import io.swarmdns.proto.TimedEditRequest;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.Type;
+
+/// The rules of timed changes that [LifeCycleModelTest] does not predict, through `swarmctl`.
+@Tag("slow")
+class TimedChangesTest extends SettingsFilesFixture {
+  private static final String RECORDS = "www 3600 A 192.0.2.1\n@ 3600 TXT spf\n";
+
+  @BeforeEach
+  void createZone() throws Exception {
+    zone("a.test", RECORDS);
+    settings("");
+    apply(0);
+  }
+
+  private Instant now() {
+    return cluster.holder().node.context.clock().instant();
+  }
+
+  private String in(int minutes) {
+    return now().plus(Duration.ofMinutes(minutes)).truncatedTo(ChronoUnit.SECONDS).toString();
+  }
+
+  private void pass(int minutes) throws InterruptedException {
+    cluster.advanceTo(now().plus(Duration.ofMinutes(minutes)).toEpochMilli());
+    cluster.settle("");
+  }
+
+  /// Creates a timed change, and returns its ID.
+  private String timed(String line) throws Exception {
+    return ctl(0, line)
+        .replaceFirst("(?s).*to cancel it: swarmctl change cancel \\S+ (\\w+).*", "$1");
+  }
+
+  private String answer(String name, int type) throws Exception {
+    return answer(name, type, Model.Client.OUTSIDE);
+  }
+
+  private String answer(String name, int type, Model.Client client) throws Exception {
+    return cluster.holder().query(name, type, client).getSection(Section.ANSWER).stream()
+        .map(record -> record.getTTL() + " " + record.rdataToString().replace("\"", ""))
+        .sorted()
+        .collect(Collectors.joining(", "));
+  }
+
+  private String www() throws Exception {
+    return answer("www.a.test.", Type.A);
+  }
+
+  private List<TimedChangeInfo> changes() {
+    var all = new ArrayList<TimedChangeInfo>();
+    cluster
+        .holder()
+        .node
+        .admin()
+        .listTimedChanges(ListTimedChangesRequest.getDefaultInstance())
+        .forEachRemaining(list -> all.addAll(list.getChangesList()));
+    return all;
+  }
+
+  private void assertStopped(String reason) {
+    var change = changes().getFirst();
+    assertEquals(TimedChangeInfo.State.STOPPED, change.getState());
+    assertMentions(change.getProblem(), reason);
+  }
+
+  @Test
+  void aMoveLowersTheTtlEarlyEnoughAndRestoresIt() throws Exception {
+    var line = "record set a.test www A 192.0.2.9 --lower-ttl 60 -m move --at " + in(120);
+    var preview = ctl(0, line + " --dry-run");
+    assertMentions(preview, "the TTL is lowered to 60 s");
+    assertMentions(preview, "the last old answer expires");
+    assertEquals(List.of(), changes());
+    var id = timed(line + " --strict");
+
+    pass(50);
+    assertEquals("3600 192.0.2.1", www());
+    pass(9);
+    assertEquals("60 192.0.2.1", www());
+    assertMentions(ctl(0, "record list a.test www"), "change " + id);
+    assertFalse(ctl(0, "record list a.test @").contains(id));
+    pass(62);
+    assertEquals("60 192.0.2.9", www());
+    pass(60);
+    assertEquals("3600 192.0.2.9", www());
+    assertMentions(ctl(0, "change list"), "no timed changes");
+    assertMentions(ctl(0, "zone history a.test"), id + " switches the records: move");
+  }
+
+  @Test
+  void likelyMistakesGetWarnings() throws Exception {
+    var set = "record set a.test www A 192.0.2.9 --strict ";
+    assertMentions(ctl(3, set + "--for 10m"), "longer than the period");
+    assertMentions(ctl(3, set + "--lower-ttl 60 --at " + in(10)), "too close");
+    assertMentions(ctl(3, set + "--lower-ttl 2h --at " + in(10)), "no TTL is lowered");
+    assertEquals(List.of(), changes());
+
+    timed("record set a.test www A 192.0.2.9 --for 10m");
+    assertMentions(ctl(0, "record set a.test www A 192.0.2.9"), "swarmctl change confirm");
+    assertMentions(ctl(0, "record delete a.test www --dry-run"), "will now stop");
+  }
+
+  @Test
+  void badInputIsRefusedAndChangesNothing() throws Exception {
+    long entries = cluster.entryCount();
+    var set = "record set a.test www A 192.0.2.9 ";
+    assertMentions(ctl(3, set + "--at " + in(-1)), "in the past");
+    assertMentions(ctl(2, set + "--at tomorrow"), "not a date with a time");
+    assertMentions(ctl(2, set + "--for 1h --lower-ttl 60"), "requires --at");
+    assertMentions(ctl(2, "record set --zones a.test www A 192.0.2.9 --for 1h"), "one zone");
+    assertMentions(ctl(3, "record set a.test www A 192.0.2.1 --for 1h"), "no effect");
+    assertMentions(ctl(3, "record add a.test www CNAME other.example. --at " + in(5)), "CNAME");
+    assertMentions(ctl(3, "change cancel a.test 00000000"), "no timed change");
+    Files.writeString(home.resolve("line"), "set www A 192.0.2.9 --for 1h");
+    assertMentions(ctl(2, "record batch a.test ~/line"), "whole batch");
+    Files.write(
+        home.resolve("large"),
+        IntStream.range(0, 300).mapToObj(i -> "set h" + i + " TXT " + "x".repeat(200)).toList());
+    assertMentions(ctl(3, "record batch a.test ~/large --for 1h"), "too large to store");
+    assertEquals(entries, cluster.entryCount());
+  }
+
+  @Test
+  void aZoneHasAtMostAThousandTimedChanges() throws Exception {
+    var node = cluster.holder().node;
+    for (int i = 0; i < 1_000; i++) {
+      var request =
+          ModelCluster.parse(
+              TimedEditRequest.class,
+              "timing {for_seconds: 3600} edit {changeset {zones {origin: 'a.test.' operations {operations {add {owner: 'h%d' type: 'TXT' records: 'x%d'}}}}}}"
+                  .formatted(i / 10, i))
+              .toBuilder();
+      request.getEditBuilder().getChangesetBuilder().setRequestId(node.requestId());
+      node.admin().createTimedChange(request.build()).forEachRemaining(_ -> {});
+    }
+    assertMentions(ctl(3, "record add a.test more TXT x --for 1h"), "limit of 1,000");
+    pass(61);
+    assertEquals(List.of(), changes());
+    diff(0);
+  }
+
+  @Test
+  void aRetryCreatesOneChange() throws Exception {
+    var id =
+        "--request-id " + HexFormat.of().formatHex(cluster.holder().node.requestId().toByteArray());
+    var line = "record add a.test @ TXT one --for 1h " + id;
+    var output = ctl(0, line);
+    assertMentions(ctl(0, line), "had already applied");
+    assertEquals(1, changes().size(), output);
+  }
+
+  @Test
+  void undoingTheFirstStepCancelsAndUndoingALaterOneRepeatsNothing() throws Exception {
+    timed("record set a.test www A 192.0.2.9 --for 10m");
+    ctl(0, "zone undo a.test --yes");
+    assertEquals(List.of(), changes());
+
+    var id = timed("record set a.test www A 192.0.2.9 --at " + in(5));
+    pass(6);
+    assertMentions(ctl(0, "zone undo a.test --yes"), "change cancel");
+    pass(1);
+    assertEquals("3600 192.0.2.1", www());
+    assertStopped("undo");
+    assertMentions(ctl(3, "change confirm a.test " + id), "nothing to confirm");
+    ctl(0, "change cancel a.test " + id);
+    assertEquals(List.of(), changes());
+  }
+
+  @Test
+  void filesHaveThePermanentStateAndLeaveTheTemporaryOneAlone() throws Exception {
+    ctl(0, "record set a.test www CNAME maintenance.example. --replace --for 1h");
+    timed("record add a.test @ TXT one --for 1h");
+    timed("record add a.test @ TXT two --for 2h");
+    assertMentions(diff(0, "--strict"), "leaves alone");
+    ctl(0, "export ~/out");
+    var exported = Files.readString(home.resolve("out/a.test.zone"));
+    assertTrue(
+        exported.contains("192.0.2.1") && !exported.matches("(?s).*(maintenance|one\"|two).*"),
+        exported);
+    var node = cluster.holder().node;
+    node.importText(node.header("b.test.").setCopyOf("a.test.").setMustBeNew(true), "");
+    assertEquals("3600 192.0.2.1", answer("www.b.test.", Type.A));
+    assertEquals("3600 spf", answer("b.test.", Type.TXT));
+
+    zone("a.test", "www 3600 A 192.0.2.2\n@ 3600 TXT new");
+    assertMentions(apply(6), "timed changes defer");
+    assertEquals("3600 new, 3600 one, 3600 two", answer("a.test.", Type.TXT));
+    pass(61);
+    assertEquals("3600 192.0.2.1", www());
+    apply(0);
+    assertEquals("3600 192.0.2.2", www());
+    assertEquals("3600 new, 3600 two", answer("a.test.", Type.TXT));
+  }
+
+  @Test
+  void theFileCanHaveAScheduledChangeBeforeTheSwitch() throws Exception {
+    timed("record set a.test www A 192.0.2.9 --lower-ttl 60 --at " + in(120));
+    assertMentions(diff(0), "into Git");
+    zone("a.test", RECORDS.replace("192.0.2.1", "192.0.2.9"));
+    for (var expected :
+        List.of("3600 192.0.2.1", "60 192.0.2.1", "60 192.0.2.9", "3600 192.0.2.9")) {
+      apply(0, "--strict");
+      assertEquals(expected, www());
+      pass(61);
+    }
+  }
+
+  @Test
+  void aScheduledChangePassesTheGuardsTwiceAndARevertOnlyTheLocks() throws Exception {
+    ctl(0, "zone set a.test --protect");
+    www();
+    assertMentions(ctl(3, "record delete a.test www A --at " + in(5)), "guard in-use");
+    timed("record set a.test new A 192.0.2.3 --for 10m");
+    answer("new.a.test.", Type.A);
+    pass(11);
+    assertEquals("", answer("new.a.test.", Type.A));
+
+    var id = timed("record set a.test www A 192.0.2.9 --for 10m");
+    ctl(0, "record lock a.test www A");
+    pass(11);
+    assertStopped("guard locked");
+    ctl(3, "change cancel a.test " + id);
+    ctl(0, "change cancel a.test --override locked " + id);
+    assertEquals("3600 192.0.2.1", www());
+
+    timed("record set a.test www A 192.0.2.9 --override locked --at " + in(5));
+    timed("record delete a.test @ TXT --at " + in(6));
+    answer("a.test.", Type.TXT);
+    pass(7);
+    assertEquals("3600 192.0.2.9", www());
+    assertStopped("guard in-use");
+  }
+
+  @Test
+  void aRevocationStopsAllStepsButTheRemovalOfAdditions() throws Exception {
+    ctl(0, "api-key create deploy --level editor --zone a.test");
+    ctl(0, "api-key create other --level editor --zone b.test");
+    command.caller = new Caller.KeyHolder("deploy");
+    var id = timed("record set a.test www A 192.0.2.9 --lower-ttl 60 --at " + in(30));
+    timed("record add a.test @ TXT one --for 20m");
+    command.caller = new Caller.KeyHolder("other");
+    assertMentions(ctl(0, "change list"), "no timed changes");
+    ctl(3, "change cancel a.test " + id);
+
+    command.caller = new Caller.LocalOwner();
+    ctl(0, "api-key revoke deploy");
+    pass(1);
+    ctl(0, "api-key create deploy --level editor --zone a.test");
+    assertMentions(ctl(0, "change list a.test"), "will stop: the credential of API key deploy");
+    pass(30);
+    assertEquals("3600 192.0.2.1", www());
+    assertEquals("3600 spf", answer("a.test.", Type.TXT));
+    assertStopped("revoked");
+    var history = ctl(0, "zone history a.test").lines().filter(line -> line.contains("reverted"));
+    assertMentions(history.findFirst().orElseThrow(), "API key deploy");
+  }
+
+  @Test
+  void aRevertRestoresCommentsDynamicMarksAndSourceRecords() throws Exception {
+    ctl(0, "pool create web --target 203.0.113.1");
+    ctl(0, "record set a.test shop POOL web --ttl 60");
+    ctl(0, "record add a.test www A 192.0.2.2");
+    ctl(0, "record comment a.test www A 192.0.2.2 second");
+    writers.dynDns("a.test.", "home", "192.0.2.7");
+    cluster.settle("");
+    var before = annotatedRecords();
+    Files.writeString(
+        home.resolve("batch"),
+        "delete www A 192.0.2.2\nset home A 192.0.2.8\nset shop A 192.0.2.9 --replace\nset new ALIAS www");
+    ctl(0, "record batch a.test ~/batch --for 10m");
+    assertEquals("60 192.0.2.9", answer("shop.a.test.", Type.A));
+    ctl(0, "export ~/out");
+    ctl(0, "diff ~/out");
+    pass(11);
+    assertEquals(before, annotatedRecords());
+  }
+
+  private List<NotedRRset> annotatedRecords() {
+    var request = ReadZoneRequest.newBuilder().setOrigin("a.test.").build();
+    return cluster.holder().node.admin().readZone(request).next().getRrsetsList().stream()
+        .filter(rrset -> !rrset.getType().equals("SOA"))
+        .toList();
+  }
+
+  @Test
+  void anOverlayInheritsAgainAfterARevert() throws Exception {
+    ctl(0, "view create office --from 10.0.0.0/8");
+    ctl(0, "zone create a.test --view office --overlay");
+    timed("record set a.test www CNAME other.example. --view office --replace --for 10m");
+    timed("record add a.test @ TXT one --view office --for 10m");
+    timed("record set a.test base A 192.0.2.5 --for 1h");
+    ctl(0, "export ~/out");
+    ctl(0, "diff ~/out");
+    assertEquals(3, changes().size());
+    pass(11);
+    ctl(0, "record set a.test www A 192.0.2.2");
+    ctl(0, "record set a.test @ TXT new");
+    assertEquals("3600 192.0.2.2", answer("www.a.test.", Type.A, Model.Client.GUEST));
+    assertEquals("3600 new", answer("a.test.", Type.TXT, Model.Client.GUEST));
+    ctl(0, "diff ~/out/a.test..office.zone");
+  }
+
+  @Test
+  void operationsThatWouldLoseTimedChangesAreRefused() throws Exception {
+    timed("record set a.test www A 192.0.2.9 --for 10m");
+    assertMentions(
+        ctl(3, "zone follow a.test --yes --from " + cluster.primary.address()),
+        "has timed changes");
+    var request = EditRequest.newBuilder();
+    request
+        .getChangesetBuilder()
+        .setRequestId(cluster.holder().node.requestId())
+        .addZonesBuilder()
+        .setOrigin("a.test.")
+        .getReplaceBuilder()
+        .setText(ZoneOperations.apex(100));
+    assertMentions(
+        cluster.holder().node.admin().edit(request.build()).next().toString(), "has timed changes");
+  }
+
+  @Test
+  void anOlderNodeRefusesATimedChange() throws Exception {
+    var olderMethods = new ArrayList<String>();
+    command.gate = method -> olderMethods.add(method) && !method.contains("Timed");
+    ctl(3, "record set a.test www A 192.0.2.9 --for 10m");
+    assertFalse(olderMethods.contains("Edit"));
+
+    command.gate = _ -> true;
+    cluster
+        .holder()
+        .node
+        .set(ModelCluster.parse(Setting.class, "key {kind: FEATURE_LEVEL} feature_level: 11"));
+    assertMentions(ctl(3, "record set a.test www A 192.0.2.9 --for 10m"), "upgrade");
+    assertEquals("3600 192.0.2.1", www());
+  }
+}
