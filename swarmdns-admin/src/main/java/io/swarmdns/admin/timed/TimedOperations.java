@@ -9,7 +9,7 @@ import io.swarmdns.proto.TimedEditRequest;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
-import io.swarmdns.zone.store.UpdatedRRsets.Key;
+import io.swarmdns.zone.store.UpdatedRRsets;
 import java.util.HashSet;
 import java.util.List;
 import java.util.function.BiPredicate;
@@ -48,7 +48,7 @@ record TimedOperations(ZoneId zone, List<Operation> all, boolean lowersTtl) {
   /// Selects the RRsets that the change needs for itself. A TTL belongs to a whole RRset. The
   /// operations must have passed the preview.
   BiPredicate<DomainName, Integer> replacedRRsets() {
-    var replaced = new HashSet<Key>();
+    var replaced = new HashSet<UpdatedRRsets.Key>();
     for (var operation : all) {
       if (operation.hasSet()) {
         replaced.add(key(operation.getSet().getOwner(), operation.getSet().getType()));
@@ -57,16 +57,16 @@ record TimedOperations(ZoneId zone, List<Operation> all, boolean lowersTtl) {
         replaced.add(key(rrset.getOwner(), rrset.getType()));
       } else if (operation.hasRemoveName()) {
         replaced.add(
-            new Key(Arguments.owner(operation.getRemoveName(), zone.origin()), RrType.ANY));
+            new UpdatedRRsets.Key(Arguments.owner(operation.getRemoveName(), zone.origin()), RrType.ANY));
       }
     }
     return (owner, type) ->
         lowersTtl
-            || replaced.contains(new Key(owner, type))
-            || replaced.contains(new Key(owner, RrType.ANY));
+            || replaced.contains(new UpdatedRRsets.Key(owner, type))
+            || replaced.contains(new UpdatedRRsets.Key(owner, RrType.ANY));
   }
 
-  private Key key(String owner, String type) {
-    return new Key(Arguments.owner(owner, zone.origin()), Arguments.type(type));
+  private UpdatedRRsets.Key key(String owner, String type) {
+    return new UpdatedRRsets.Key(Arguments.owner(owner, zone.origin()), Arguments.type(type));
   }
 }

@@ -41,7 +41,10 @@ public final class TimedBench extends ClusterBenchCommand {
   private static final int CONCURRENT_BATCHES = 4;
   private static final int CONCURRENT_CREATIONS = 16;
   private static final int HOST_RECORDS = 4;
-  private static final Duration CREATION_TIME_MAX = Duration.ofMillis(6);
+
+  /// Determines the due time, which must not pass before the last change has been created.
+  private static final Duration CREATION_TIME_MAX = Duration.ofMillis(12);
+
   private static final Duration IDLE_TIME = Duration.ofSeconds(10);
 
   @Option(names = "--zones", description = "number of zones; default: ${DEFAULT-VALUE}")

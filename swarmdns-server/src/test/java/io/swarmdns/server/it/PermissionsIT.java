@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.proto.TimedEditRequest;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.grpc.Channel;
@@ -53,6 +52,7 @@ import io.swarmdns.proto.StandingRequest;
 import io.swarmdns.proto.StatusRequest;
 import io.swarmdns.proto.SteeringName;
 import io.swarmdns.proto.SteeringPolicySpec;
+import io.swarmdns.proto.TimedEditRequest;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.system.pki.Pkcs10Request;
 import java.io.ByteArrayInputStream;
@@ -145,7 +145,10 @@ class PermissionsIT {
         "Edit zones",
         Set.of(
             "Edit",
-            "PlanEdit", "CreateTimedChange", "PlanTimedChange", "EndTimedChange",
+            "PlanEdit",
+            "CreateTimedChange",
+            "PlanTimedChange",
+            "EndTimedChange",
             "Import",
             "MoveZone",
             "ReleaseZone",
