@@ -100,6 +100,7 @@ class FeatureMatrixTest {
   private static List<ModelOperation> prerequisites(ModelOperation operation) {
     return switch (operation) {
       case ROLL_BACK -> List.of(ModelOperation.PATCH_ALL);
+      case CREATE_TIMED -> List.of(ModelOperation.END_TIMED);
       case CREATE, UNDELETE -> List.of(ModelOperation.DELETE);
       case IMPORT_VIEW -> List.of(ModelOperation.EXPORT_VIEW, ModelOperation.PATCH_ALL);
       case CONVERT_TO_OVERLAY -> List.of(ModelOperation.TOGGLE_SIGNING);

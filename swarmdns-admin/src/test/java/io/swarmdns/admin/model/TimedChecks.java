@@ -168,8 +168,11 @@ final class TimedChecks {
                 .flatMap(it -> it.values().stream())
                 .filter(it -> !it.equals(Data.NONE))
                 .count();
-    if (!before.equals(records)) {
-      model.guardedDeletions += 2 * TimedOperations.owners(Model.BASE).size();
-    }
+    before.forEach((id, former) -> {
+      boolean hadRecords = former.values().stream().anyMatch(it -> !it.equals(Data.NONE));
+      if (hadRecords && !former.equals(records.get(id))) {
+        model.guardedDeletions += 2 * former.size();
+      }
+    });
   }
 }
