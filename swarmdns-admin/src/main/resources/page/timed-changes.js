@@ -41,6 +41,7 @@ async function timingOf({ at, period, lowered }) {
   /** @param {string} ttl */
   const seconds = async (ttl) => (ttl.trim() ? (await convert({ ttl })).ttl : undefined);
   if (!at && !period.trim()) throw new Error("Enter a time, a period or both.");
+  if (/^\d+M?$/.test(period.trim())) throw new Error("Give the period a unit: s, m for minutes, h or d.");
   return {
     at_millis: at ? localMillis(at) : undefined,
     for_seconds: await seconds(period),

@@ -138,7 +138,12 @@ public final class ChangeCommand extends CommandGroup {
       var request =
           EndTimedChangeRequest.newBuilder().setOrigin(zone.id()).setId(id).setAction(action());
       var changeset = new ChangesetCall(edit.changeset(zone.id()).build(), edit.level());
-      return new EditRunner(session, edit, "").run(new EndCall(request.build(), changeset));
+      var exitCode = new EditRunner(session, edit, "").run(new EndCall(request.build(), changeset));
+      if (exitCode == ExitCode.DONE) {
+        session.print(
+            "if the zone is in Git, check its file with swarmctl diff, because apply no longer leaves these records alone");
+      }
+      return exitCode;
     }
   }
 

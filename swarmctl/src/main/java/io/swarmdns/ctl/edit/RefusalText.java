@@ -49,6 +49,9 @@ final class RefusalText {
   /// Returns one line that explains the kind of rejection and the remedy.
   static String summary(Refused refused) {
     String zone = refused.getOrigin().isEmpty() ? "the change" : Printable.of(refused.getOrigin());
+    if (refused.getProblemsList().stream().anyMatch(it -> it.getCode().equals("timed-change"))) {
+      return zone + ": rejected; nothing was changed";
+    }
     return zone
         + ": "
         + switch (refused.getKind()) {

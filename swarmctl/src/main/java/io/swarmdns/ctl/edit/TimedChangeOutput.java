@@ -24,9 +24,7 @@ public record TimedChangeOutput(TimedChangeInfo change) {
           .with("ID", "id", change -> Cells.orNull(change.getId()))
           .with("STATE", "state", change -> Cells.enumText(change.getState()))
           .withTableOnly("NEXT STEP", change -> nextStep(change).map(it -> event(it)).orElse(null))
-          .withTableOnly(
-              "AT",
-              change -> nextStep(change).map(it -> Cells.time(it.getTimeMillis())).orElse(null))
+          .withTableOnly("AT", change -> nextStep(change).map(it -> localTime(it)).orElse(null))
           .with("AUTHOR", "author", TimedChangeInfo::getAuthor)
           .withTableOnly("RRSETS", change -> Cells.abbreviate(rrsets(change)))
           .withDetail("RRsets", "rrsets", TimedChangeOutput::rrsets)
@@ -114,11 +112,15 @@ public record TimedChangeOutput(TimedChangeInfo change) {
 
   void printTimetable(CommandSession session) {
     for (var entry : change.getTimetableList()) {
-      var time = Instant.ofEpochMilli(entry.getTimeMillis());
-      var local = LOCAL_TIME.format(time.atZone(ZoneId.systemDefault()));
+      var utc = Columns.text(Instant.ofEpochMilli(entry.getTimeMillis()));
       session.print(
-          "  %s (%s)  %s".formatted(local, Columns.text(time), Printable.of(entry.getText())));
+          "  %s (%s)  %s".formatted(localTime(entry), utc, Printable.of(entry.getText())));
     }
+  }
+
+  private static String localTime(TimetableEntry entry) {
+    return LOCAL_TIME.format(
+        Instant.ofEpochMilli(entry.getTimeMillis()).atZone(ZoneId.systemDefault()));
   }
 
   void fields(JsonOutput json) {

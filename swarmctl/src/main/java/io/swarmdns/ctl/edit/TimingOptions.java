@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.edit;
 
-import io.swarmdns.ctl.command.DurationConverter;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.FutureTime;
+import io.swarmdns.ctl.typed.RevertPeriod;
 import io.swarmdns.ctl.typed.TtlConverter;
 import io.swarmdns.proto.Timing;
 import java.time.Duration;
@@ -23,7 +23,7 @@ public final class TimingOptions {
   @Option(
       names = "--for",
       paramLabel = "DURATION",
-      converter = DurationConverter.class,
+      converter = RevertPeriod.class,
       description =
           "Revert the change after this period, such as 10m or 7d, unless it is confirmed.")
   private @Nullable Duration period;

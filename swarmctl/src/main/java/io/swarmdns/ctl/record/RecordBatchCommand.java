@@ -38,7 +38,8 @@ import picocli.CommandLine.Parameters;
           + " but without the zone. Lines that begin with # are comments. If one line is"
           + " rejected, nothing is changed.",
       "",
-      "Example:",
+      "Examples:",
+      "  swarmctl record batch example.org changes.txt",
       "  swarmctl record batch example.org <<'END'",
       "  set www A 192.0.2.1 --ttl 5m",
       "  add @ MX 10 mail",

@@ -26,6 +26,7 @@ public final class FutureTime implements ITypeConverter<Instant> {
         text.strip()
             .toUpperCase(Locale.ROOT)
             .replaceFirst("^(\\S+)\\s+(?=\\d)", "$1T")
+            .replaceFirst("T(?=\\d:)", "T0")
             .replaceFirst("\\s*(UTC|GMT|Z)$", "Z")
             .replaceFirst("\\s*([+-]\\d\\d):?(\\d\\d)$", "$1:$2");
     try {

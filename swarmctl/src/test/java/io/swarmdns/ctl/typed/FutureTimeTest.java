@@ -22,6 +22,7 @@ class FutureTimeTest {
         " 2027-03-01  22:00 UTC ",
         "2027-03-01 23:00",
         "2027-03-01T17:00-05:00",
+        "2027-03-02 3:00+05:00",
         "2027-03-02 00:00:00 +0200"
       })
   void allSpellingsGiveTheSameTime(String text) {

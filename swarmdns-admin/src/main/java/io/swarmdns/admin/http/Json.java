@@ -62,10 +62,11 @@ public final class Json {
           || message
               instanceof ZonePlan) { // These bodies were released with spaces at their top level.
         var fields = new LinkedHashMap<String, Object>();
-        message
-            .getDescriptorForType()
-            .getFields()
-            .forEach(field -> fields.put(field.getName(), message.getField(field)));
+        for (var field : message.getDescriptorForType().getFields()) {
+          if (!field.toProto().getProto3Optional() || message.hasField(field)) {
+            fields.put(field.getName(), message.getField(field));
+          }
+        }
         out.jsonValue(text(fields));
       } else {
         out.jsonValue(printer.print(message));

@@ -102,6 +102,10 @@ final class TimedEdit {
   void sendPlan(ResponseStream<PlanPiece> responses) throws InterruptedException {
     var info = new TimedChangeReport(zone, change).info().clearId();
     summary().setTimedChange(info).addAllWarnings(warnings);
+    if (summary().hasEffects()) {
+      long cachedMillis = change.header().getCachedUntilMillis() - change.header().getStartMillis();
+      summary().getEffectsBuilder().setCachedSeconds((int) Math.ceilDiv(cachedMillis, 1_000));
+    }
     plan.send(responses);
   }
 

@@ -57,7 +57,8 @@ record TimedOperations(ZoneId zone, List<Operation> all, boolean lowersTtl) {
         replaced.add(key(rrset.getOwner(), rrset.getType()));
       } else if (operation.hasRemoveName()) {
         replaced.add(
-            new UpdatedRRsets.Key(Arguments.owner(operation.getRemoveName(), zone.origin()), RrType.ANY));
+            new UpdatedRRsets.Key(
+                Arguments.owner(operation.getRemoveName(), zone.origin()), RrType.ANY));
       }
     }
     return (owner, type) ->

@@ -96,6 +96,7 @@ class TimedChangesTest extends SettingsFilesFixture {
     var preview = ctl(0, line + " --dry-run");
     assertMentions(preview, "the TTL is lowered to 60 s");
     assertMentions(preview, "the last old answer expires");
+    assertMentions(preview, "the old answers 1m after the change");
     assertEquals(List.of(), changes());
     var id = timed(line + " --strict");
 
@@ -131,6 +132,9 @@ class TimedChangesTest extends SettingsFilesFixture {
     long entries = cluster.entryCount();
     var set = "record set a.test www A 192.0.2.9 ";
     assertMentions(ctl(3, set + "--at " + in(-1)), "in the past");
+    assertMentions(ctl(3, set + "--at " + in(-1)), "rejected; nothing was changed");
+    assertMentions(ctl(2, "record add a.test @ TXT x --for 7 days"), "has no unit");
+    assertMentions(ctl(2, set + "--for 1M"), "minutes or months");
     assertMentions(ctl(2, set + "--at tomorrow"), "not a date with a time");
     assertMentions(ctl(2, set + "--for 1h --lower-ttl 60"), "requires --at");
     assertMentions(ctl(2, "record set --zones a.test www A 192.0.2.9 --for 1h"), "one zone");
@@ -229,6 +233,34 @@ class TimedChangesTest extends SettingsFilesFixture {
       assertEquals(expected, www());
       pass(61);
     }
+  }
+
+  @Test
+  void aMistakeInTheFilePublishesNothingBeforeTheSwitch() throws Exception {
+    Files.writeString(home.resolve("move"), "set www A 192.0.2.9\nset @ TXT new");
+    timed("record batch a.test ~/move --at " + in(120));
+    assertMentions(diff(0), "this also applies to");
+    for (var mistake : List.of("www 300 A 192.0.2.9", "www 3600 A 192.0.2.8", "")) {
+      zone("a.test", mistake + "\n@ 3600 TXT new");
+      assertMentions(apply(6), "other records or TTL are not imported");
+      assertEquals("3600 192.0.2.1", www());
+    }
+
+    ctl(0, "record set a.test www A 192.0.2.8");
+    zone("a.test", "www 3600 A 192.0.2.9\n@ 3600 TXT new");
+    assertMentions(apply(0), "the file's data applies now");
+  }
+
+  @Test
+  void aFileDoesNotConfirmATemporaryChange() throws Exception {
+    var id = timed("record set a.test www A 192.0.2.9 --for 10m");
+    zone("a.test", RECORDS.replace("192.0.2.1", "192.0.2.9"));
+    assertMentions(apply(0), "swarmctl change confirm a.test. " + id);
+    assertMentions(ctl(0, "change cancel a.test " + id), "swarmctl diff");
+
+    timed("record set a.test www A 192.0.2.9 --for 10m --at " + in(60));
+    apply(6);
+    assertEquals("3600 192.0.2.1", www());
   }
 
   @Test

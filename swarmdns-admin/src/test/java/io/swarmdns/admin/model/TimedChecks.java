@@ -87,7 +87,7 @@ final class TimedChecks {
         .toList();
   }
 
-  /// Checks that an import has left the temporary states alone.
+  /// Checks that an import has left the records of timed changes alone.
   void checkOperation(ModelOperation operation, Model model) {
     if (!IMPORTS.contains(operation)) {
       return;
@@ -99,7 +99,7 @@ final class TimedChecks {
         if (change.isInEffect() && change.isPartial()) {
           var own = change.before().plus(change.after());
           assertEquals(own.minus(before), own.minus(now), "the records of " + change);
-        } else if (change.isInEffect() && before.equals(change.expected())) {
+        } else if (!change.isStopped() && !change.isPartial() && before.equals(change.expected())) {
           assertEquals(before, now, "the records of " + change);
         }
       }

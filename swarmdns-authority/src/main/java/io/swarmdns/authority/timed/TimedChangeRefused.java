@@ -1,7 +1,7 @@
 package io.swarmdns.authority.timed;
 
-import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.Refused;
+import io.swarmdns.proto.TextProblem;
 import io.swarmdns.zone.name.ZoneId;
 
 /// Thrown when a timed change cannot be created, confirmed or cancelled.
@@ -17,7 +17,16 @@ public final class TimedChangeRefused extends Exception {
 
   /// @param advice how to resolve the problem; can be empty
   public TimedChangeRefused(Refused.Kind kind, ZoneId zone, String problem, String advice) {
-    this(ZoneMessages.refused(kind, zone.toString(), problem, advice));
+    this(
+        Refused.newBuilder()
+            .setKind(kind)
+            .setOrigin(zone.toString())
+            .addProblems(
+                TextProblem.newBuilder()
+                    .setCode(TimedWarnings.CODE)
+                    .setMessage(problem)
+                    .setAdvice(advice))
+            .build());
   }
 
   public Refused refused() {

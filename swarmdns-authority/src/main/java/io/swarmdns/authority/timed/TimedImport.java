@@ -18,12 +18,13 @@ import java.util.Objects;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
-/// Decides what the import of a zone file does to the RRsets of timed changes. Temporary records
-/// and lowered TTLs stay. So do the former records of a scheduled change if the file already has
-/// the new ones, so that the file can be updated at any time before the switch. The caller must
-/// keep both versions alive during the constructor.
+/// Decides what the import of a zone file does to the RRsets of timed changes. Their records and
+/// TTLs stay, so that the file can have the new records at any time before the switch, and a
+/// mistake in the file publishes nothing early. The caller must keep both versions alive during the
+/// constructor.
 public final class TimedImport {
   private static final int WARNINGS_MAX = 20;
+  private static final int NAMED_MAX = 5;
 
   private final ZoneVersion text;
   private final ZoneVersion current;
@@ -46,7 +47,7 @@ public final class TimedImport {
       if (!change.isStopped()) {
         var rrsets =
             change.rrsets().stream().filter(it -> !isForeign.test(it.owner(), it.type())).toList();
-        warnings.add(warning(change, rrsets));
+        warnings.add(warning(change, rrsets).build());
         rrsets.forEach(rrset -> keep(change, rrset));
       }
     }
@@ -66,15 +67,10 @@ public final class TimedImport {
           withServedRecords(rrset, rrset.transition(next, rrset.before(), rrset.after()), served);
     } else if (rrset.isPartial() && !change.isTemporary()) {
       next = withServedRecords(rrset, next, served);
-    } else if (!rrset.isPartial() && isKept(change, rrset)) {
+    } else if (!rrset.isPartial() && isUntouched(change, rrset)) {
       next = served;
     }
     kept.put(rrset.key(), new RRsetChange(rrset.owner(), rrset.type(), inFile, next));
-  }
-
-  private boolean isKept(TimedChange change, TimedRRset rrset) {
-    return isUntouched(change, rrset)
-        && (change.isInEffect() || (!change.isTemporary() && hasNewData(rrset)));
   }
 
   private boolean isUntouched(TimedChange change, TimedRRset rrset) {
@@ -100,7 +96,7 @@ public final class TimedImport {
         : rrset.isSame(inFile, rrset.after());
   }
 
-  /// Whether the file has data that is no state of the change. The file of an overlay may omit an
+  /// Whether the file has data that the change does not lead to. The file of an overlay may omit an
   /// inherited RRset.
   private boolean hasOtherData(TimedChange change, TimedRRset rrset) {
     var inFile = read(text, rrset);
@@ -108,39 +104,56 @@ public final class TimedImport {
         && isUntouched(change, rrset)
         && !(inFile == null && rrset.stored().getInherited())
         && !rrset.isSame(inFile, rrset.before())
-        && !rrset.isSame(inFile, rrset.after())
+        && !(hasNewData(rrset) && (change.isStarted() || !change.isTemporary()))
         && !rrset.isSame(inFile, change.expected(rrset));
   }
 
-  private TextProblem warning(TimedChange change, List<TimedRRset> rrsets) {
-    var others = rrsets.stream().filter(rrset -> hasOtherData(change, rrset)).toList();
-    var end = "swarmctl change cancel %s %s".formatted(current.id(), change.id());
-    if (!others.isEmpty() && change.isInEffect()) {
-      deferred += others.size();
-      return about(change, others.getFirst(), ", so the file's new data is not imported")
-          .setAdvice(
-              "repeat the import after the change has ended, or end it with swarmctl change confirm or cancel")
-          .build();
-    }
-    if (!others.isEmpty()) {
-      return about(change, others.getFirst(), ", which will stop because the file has other data")
-          .setAdvice("to drop it, run: " + end)
-          .build();
-    }
-    var missing = rrsets.stream().filter(rrset -> !hasNewData(rrset)).findFirst();
-    if (!change.isTemporary() && missing.isPresent()) {
-      return about(change, missing.get(), ", whose new records are not in the file")
-          .setAdvice(
-              "also put the new records into the file and into Git, or a later import will revert them")
-          .build();
-    }
-    return about(change, change.rrsets().getFirst(), ", which the import leaves alone")
-        .setInformational(true)
-        .build();
+  /// Whether the import writes an RRset that another writer has taken from the change.
+  private boolean isOverwritten(TimedChange change, TimedRRset rrset) {
+    return !rrset.isPartial()
+        && !isUntouched(change, rrset)
+        && !rrset.isSame(read(text, rrset), read(current, rrset));
   }
 
-  private TextProblem.Builder about(TimedChange change, TimedRRset rrset, String consequence) {
-    return TimedWarnings.about(current, rrset, "%s has %s%s".formatted(rrset, change, consequence));
+  private TextProblem.Builder warning(TimedChange change, List<TimedRRset> rrsets) {
+    var others = rrsets.stream().filter(rrset -> hasOtherData(change, rrset)).toList();
+    if (!others.isEmpty()) {
+      deferred += others.size();
+      return about(change, others, ", so the file's other records or TTL are not imported")
+          .setAdvice(
+              "correct the file, or repeat the import after the change has ended; see swarmctl change list "
+                  + current.id());
+    }
+    var overwritten = rrsets.stream().filter(rrset -> isOverwritten(change, rrset)).toList();
+    if (!overwritten.isEmpty()) {
+      return about(change, overwritten, ", but was changed since, so the file's data applies now")
+          .setAdvice("see swarmctl change list " + current.id());
+    }
+    var missing = rrsets.stream().filter(rrset -> !hasNewData(rrset)).toList();
+    if (!change.isTemporary() && !missing.isEmpty()) {
+      return about(change, missing, ", whose new records are not in the file")
+          .setAdvice(
+              "also put the new records into the file and into Git, or a later import will revert them");
+    }
+    if (change.isTemporary() && change.isStarted() && missing.isEmpty() && !rrsets.isEmpty()) {
+      return about(change, rrsets, ", which will be reverted although the file has its records")
+          .setAdvice(
+              "to keep them, run: swarmctl change confirm %s %s"
+                  .formatted(current.id(), change.id()));
+    }
+    return about(change, change.rrsets(), ", which the import leaves alone").setInformational(true);
+  }
+
+  private TextProblem.Builder about(
+      TimedChange change, List<TimedRRset> rrsets, String consequence) {
+    var message = "%s has %s%s".formatted(rrsets.getFirst(), change, consequence);
+    if (rrsets.size() > 1) {
+      var named = rrsets.stream().skip(1).limit(NAMED_MAX).map(TimedRRset::toString).toList();
+      int more = rrsets.size() - 1 - named.size();
+      message += "; this also applies to " + String.join(", ", named);
+      message += more == 0 ? "" : " and " + more + " more";
+    }
+    return TimedWarnings.about(current, rrsets.getFirst(), message);
   }
 
   /// Returns the changes from the file's data to the data that stays.
@@ -148,7 +161,7 @@ public final class TimedImport {
     return kept.values().stream().filter(it -> !Objects.equals(it.before(), it.after())).toList();
   }
 
-  /// The number of RRsets in a temporary state whose new data in the file is not imported.
+  /// The number of RRsets whose other data in the file is not imported.
   public int deferredRRsets() {
     return deferred;
   }
