@@ -7,18 +7,24 @@ import io.swarmdns.admin.zone.GroupHandlerRegistry;
 import io.swarmdns.authority.settings.SourcePlans;
 import io.swarmdns.authority.settings.SteeringSettings;
 import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.timed.TimedNotes;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SteeringUses;
 import io.swarmdns.proto.SteeringUsesRequest;
+import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.SourceRecord;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Finds the records and steering policies that use a pool or a policy. Blocks.
+/// Finds the records and steering policies that use a pool or a policy, including the records that
+/// timed changes will write. Blocks.
 public record SteeringUsesHandler(AdminContext context, GroupHandlerRegistry groups) {
   private static final int OWNERS_MAX = 10;
 
@@ -84,7 +90,7 @@ public record SteeringUsesHandler(AdminContext context, GroupHandlerRegistry gro
             && !version.get().notes().isEmpty()
             && isVisible(key, version.get().steeringScopes())) {
           long before = uses.getCount();
-          SourceRecord.ownIn(version.get()).forEach(source -> count(zone.id(), source, key, uses));
+          count(zone.id(), sources(version.get()), key, uses);
           if (uses.getCount() > before) {
             uses.addZones(zone.id().toString());
           }
@@ -94,13 +100,23 @@ public record SteeringUsesHandler(AdminContext context, GroupHandlerRegistry gro
     return uses.build();
   }
 
+  private static List<SourceRecord> sources(ZoneVersion zone) {
+    var sources = new ArrayList<>(SourceRecord.ownIn(zone));
+    sources.addAll(TimedNotes.pendingSources(zone.notes()));
+    return sources;
+  }
+
   private static void count(
-      ZoneId zone, SourceRecord source, SettingKey key, SteeringUses.Builder uses) {
-    if (SourcePlans.kind(source).equals(Optional.of(key.getKind()))
-        && source.name().equals(SteeringSettings.name(key))) {
-      uses.setCount(uses.getCount() + 1);
-      if (uses.getOwnersCount() < OWNERS_MAX) {
-        uses.addOwners(SourcePlans.describe(zone, source.owner()));
+      ZoneId zone, List<SourceRecord> sources, SettingKey key, SteeringUses.Builder uses) {
+    var counted = new HashSet<DomainName>();
+    for (var source : sources) {
+      if (SourcePlans.kind(source).equals(Optional.of(key.getKind()))
+          && source.name().equals(SteeringSettings.name(key))
+          && counted.add(source.owner())) {
+        uses.setCount(uses.getCount() + 1);
+        if (uses.getOwnersCount() < OWNERS_MAX) {
+          uses.addOwners(SourcePlans.describe(zone, source.owner()));
+        }
       }
     }
   }

@@ -17,11 +17,15 @@ record TimedAuthor(Settings cluster, Actor actor) {
   private static final int ID_BYTES = 4;
 
   /// The ID follows from the request ID, so that a retry creates the same change.
-  StoredTimedChange header(Changeset changeset) {
+  static String changeId(Changeset changeset) {
     var hash = ApiKeys.hash(HexFormat.of().formatHex(changeset.getRequestId().toByteArray()));
+    return HexFormat.of().formatHex(hash.toByteArray(), 0, ID_BYTES);
+  }
+
+  StoredTimedChange header(Changeset changeset) {
     var header =
         StoredTimedChange.newBuilder()
-            .setId(HexFormat.of().formatHex(hash.toByteArray(), 0, ID_BYTES))
+            .setId(changeId(changeset))
             .setComment(changeset.getComment())
             .addAllOverride(changeset.getOverrideList())
             .setAuthor(actor.author())

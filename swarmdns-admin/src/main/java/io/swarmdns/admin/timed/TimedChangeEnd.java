@@ -30,12 +30,16 @@ record TimedChangeEnd(
       throw Arguments.invalid("the changeset must have no zones");
     }
     var submission =
-        actor.submission(changeset, request.getEdit().getWait()).setRestoresRecords(true);
+        TimedRequests.keepingMarks(actor.submission(changeset, request.getEdit().getWait()))
+            .setRestoresRecords(true);
     try (var held =
         group
             .store()
             .lease(zone)
             .orElseThrow(() -> ZoneNotFound.failure(context.locator(), zone))) {
+      if (!actor.scope().allows(zone, _ -> held.get().isPrivate())) {
+        throw ZoneNotFound.failure(context.locator(), zone);
+      }
       requireSerial(held.get());
       var id = request.getId().strip().toLowerCase(Locale.ROOT);
       var change = TimedNotes.find(held.get().notes(), id).orElseThrow(this::notFound);

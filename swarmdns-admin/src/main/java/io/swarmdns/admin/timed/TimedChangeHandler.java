@@ -12,6 +12,7 @@ import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.Submissions;
 import io.swarmdns.authority.timed.TimedChangeRefused;
 import io.swarmdns.gossip.channel.ResponseStream;
+import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.EndTimedChangeRequest;
@@ -21,6 +22,7 @@ import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.TimedEditRequest;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// Creates, confirms and cancels timed changes. This node computes each edit from its own copy of
 /// the zone, and the leader commits it only if the affected RRsets are still unchanged. Blocks.
@@ -48,7 +50,26 @@ public record TimedChangeHandler(AdminContext context, GroupHandlerRegistry grou
 
   public void create(Actor actor, TimedEditRequest request, ResponseStream<EditProgress> responses)
       throws InterruptedException {
-    run(request.getEdit(), responses, on -> new TimedEdit(context, on, actor, request).creation());
+    run(
+        request.getEdit(),
+        responses,
+        on -> new TimedEdit(context, on, actor, request).creation(),
+        group -> sendCreated(group, actor, request.getEdit().getChangeset(), responses));
+  }
+
+  /// A client that repeats a request needs the ID of the change in order to confirm it.
+  private void sendCreated(
+      GroupContext group,
+      Actor actor,
+      Changeset changeset,
+      ResponseStream<EditProgress> responses) {
+    var id = TimedAuthor.changeId(changeset);
+    for (var edit : changeset.getZonesList()) {
+      new TimedChangeLookup(context)
+          .inZone(group, actor.requireZone(edit.getOrigin())).stream()
+              .filter(change -> change.getId().equals(id))
+              .forEach(it -> responses.send(EditProgress.newBuilder().setTimedChange(it).build()));
+    }
   }
 
   public void end(
@@ -60,21 +81,29 @@ public record TimedChangeHandler(AdminContext context, GroupHandlerRegistry grou
         responses,
         on ->
             new Edit(
-                new TimedChangeEnd(context, on.group(), zone, request).request(actor), List.of()));
+                new TimedChangeEnd(context, on.group(), zone, request).request(actor), List.of()),
+        _ -> {});
   }
 
   private void requireLevel() {
     context.requireLevel(FeatureLevel.TIMED_CHANGES);
   }
 
-  private void run(EditRequest request, ResponseStream<EditProgress> responses, Attempt attempt)
+  /// @param onRepetition runs before the outcome is sent, if the request was committed earlier
+  private void run(
+      EditRequest request,
+      ResponseStream<EditProgress> responses,
+      Attempt attempt,
+      Consumer<GroupContext> onRepetition)
       throws InterruptedException {
     requireLevel();
     try {
       var handlers = groups.current();
-      handlers
-          .edits()
-          .sendOutcome(commit(handlers, request, responses, attempt), request, responses);
+      var outcome = commit(handlers, request, responses, attempt);
+      if (outcome instanceof EditOutcome.Committed(_, _, boolean isRepeated) && isRepeated) {
+        onRepetition.accept(handlers.group());
+      }
+      handlers.edits().sendOutcome(outcome, request, responses);
     } catch (StatusRuntimeException e) {
       EditReplies.fail(responses, e.getStatus());
     }

@@ -63,7 +63,7 @@ public record TimedChangeLookup(AdminContext context) {
         for (var change : TimedNotes.changes(zone.get().notes())) {
           var info = new TimedChangeReport(id, change).info();
           if (!change.isStopped()) {
-            obstacles.of(change).ifPresent(info::setProblem);
+            obstacles.expected(change).ifPresent(info::setProblem);
           }
           changes.add(info.build());
         }

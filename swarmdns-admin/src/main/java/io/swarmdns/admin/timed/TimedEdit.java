@@ -76,6 +76,7 @@ final class TimedEdit {
           new NewTimedChange(
               held.get(), hasher, rrsets, request.getTiming(), nowMillis, cachedSeconds);
       change = draft.build(new TimedAuthor(context.clusterSettings(), actor).header(changeset()));
+      draft.checkSkipped(operations.skipped(rrsets));
       warnings = draft.warnings();
       var steps = new TimedSteps(held.get(), hasher);
       if (steps.conflict(change).isPresent()) {
@@ -120,6 +121,9 @@ final class TimedEdit {
     var stored = startsNow ? change.advanced().orElseThrow() : change;
     var submission =
         actor.submission(changeset().toBuilder().clearZones().build(), request.getEdit().getWait());
+    if (change.nextStep() == TimedChange.Step.LOWER_TTL) {
+      TimedRequests.keepingMarks(submission);
+    }
     var info = new TimedChangeReport(zone, stored).info();
     return new TimedChangeHandler.Edit(
         TimedRequests.complete(submission, zone, change, stored.summary(), changes).build(),

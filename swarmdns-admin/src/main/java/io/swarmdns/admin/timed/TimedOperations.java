@@ -2,20 +2,25 @@ package io.swarmdns.admin.timed;
 
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.admin.zone.OperationTarget;
 import io.swarmdns.authority.timed.TimedChangeRefused;
+import io.swarmdns.authority.timed.TimedRRset;
 import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.TimedEditRequest;
+import io.swarmdns.proto.Timing;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.UpdatedRRsets;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiPredicate;
 
 /// The operations of a new timed change.
-record TimedOperations(ZoneId zone, List<Operation> all, boolean lowersTtl) {
+record TimedOperations(ZoneId zone, List<Operation> all, Timing timing) {
 
   static TimedOperations of(Actor actor, TimedEditRequest request) throws TimedChangeRefused {
     var edits = request.getEdit().getChangeset().getZonesList();
@@ -34,7 +39,7 @@ record TimedOperations(ZoneId zone, List<Operation> all, boolean lowersTtl) {
           "a timed change can only set, add and delete records",
           "change comments, disabled records and the zone's properties in a separate change");
     }
-    return new TimedOperations(zone, all, request.getTiming().hasLowerTtlSeconds());
+    return new TimedOperations(zone, all, request.getTiming());
   }
 
   private static boolean changesOnlyRecords(Operation operation) {
@@ -45,29 +50,45 @@ record TimedOperations(ZoneId zone, List<Operation> all, boolean lowersTtl) {
     };
   }
 
-  /// Selects the RRsets that the change needs for itself. A TTL belongs to a whole RRset. The
-  /// operations must have passed the preview.
+  /// Selects the RRsets that the change needs for itself. A TTL belongs to a whole RRset, and a
+  /// deleted record must not return to an RRset that somebody has replaced. The operations must
+  /// have passed the preview.
   BiPredicate<DomainName, Integer> replacedRRsets() {
     var replaced = new HashSet<UpdatedRRsets.Key>();
     for (var operation : all) {
-      if (operation.hasSet()) {
-        replaced.add(key(operation.getSet().getOwner(), operation.getSet().getType()));
-      } else if (operation.hasRemoveRrset()) {
-        var rrset = operation.getRemoveRrset();
-        replaced.add(key(rrset.getOwner(), rrset.getType()));
-      } else if (operation.hasRemoveName()) {
-        replaced.add(
-            new UpdatedRRsets.Key(
-                Arguments.owner(operation.getRemoveName(), zone.origin()), RrType.ANY));
+      boolean shares =
+          operation.hasAdd() || (operation.hasRemoveRecords() && !timing.hasForSeconds());
+      if (!shares) {
+        replaced.add(key(operation));
       }
     }
     return (owner, type) ->
-        lowersTtl
+        timing.hasLowerTtlSeconds()
             || replaced.contains(new UpdatedRRsets.Key(owner, type))
             || replaced.contains(new UpdatedRRsets.Key(owner, RrType.ANY));
   }
 
-  private UpdatedRRsets.Key key(String owner, String type) {
-    return new UpdatedRRsets.Key(Arguments.owner(owner, zone.origin()), Arguments.type(type));
+  /// Returns the RRsets on whose present content the operations have no effect, or only a partial
+  /// one. The type ANY stands for a whole name.
+  ///
+  /// @param rrsets the effect of the operations
+  Set<UpdatedRRsets.Key> skipped(List<TimedRRset> rrsets) {
+    var recordCounts = new HashMap<UpdatedRRsets.Key, Integer>();
+    for (var operation : all) {
+      int count =
+          operation.getAdd().getRecordsCount() + operation.getRemoveRecords().getRecordsCount();
+      recordCounts.merge(key(operation), count, Integer::sum);
+    }
+    for (var rrset : rrsets) {
+      if (!rrset.isPartial()
+          || rrset.ownRecords().records().size() >= recordCounts.getOrDefault(rrset.key(), 0)) {
+        recordCounts.remove(rrset.key());
+      }
+    }
+    return recordCounts.keySet();
+  }
+
+  private UpdatedRRsets.Key key(Operation operation) {
+    return new OperationTarget(zone.origin()).of(operation).orElseThrow();
   }
 }

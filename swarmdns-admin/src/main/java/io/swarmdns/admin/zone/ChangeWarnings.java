@@ -3,14 +3,13 @@ package io.swarmdns.admin.zone;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.Diagnostics;
 import io.swarmdns.authority.timed.TimedWarnings;
-import io.swarmdns.proto.Operation;
-import io.swarmdns.proto.RRsetKey;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.zone.check.Finding;
 import io.swarmdns.zone.check.ZoneChecks;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
@@ -38,10 +37,10 @@ final class ChangeWarnings {
   private ChangeWarnings() {}
 
   /// @param after the zone version that includes the changes; the caller must hold a lease on it
-  /// @param hasher the name hash of the store that the version belongs to
-  static List<TextProblem> of(ZoneVersion after, NameHash hasher, List<RRsetChange> all) {
+  /// @param store the store that the version belongs to
+  static List<TextProblem> of(ZoneVersion after, ZoneStore store, List<RRsetChange> all) {
     var changes = NoteKind.without(all);
-    var checks = new ZoneChecks(hasher);
+    var checks = new ZoneChecks(store.hasher());
     var names = changes.stream().map(RRsetChange::owner).distinct().toList();
     var found =
         new ArrayList<>(
@@ -72,7 +71,14 @@ final class ChangeWarnings {
                 .setType("TXT")
                 .build())
         .forEach(problems::add);
-    problems.addAll(new TimedWarnings(after, hasher).of(all));
+    var timed = new TimedWarnings(after, store.hasher());
+    problems.addAll(timed.of(all));
+    try (var base =
+        after.isOverlay() ? store.lease(ZoneId.of(after.origin())).orElse(null) : null) {
+      if (base != null) {
+        problems.addAll(timed.ofOverrides(all, base.get().notes()));
+      }
+    }
     return problems;
   }
 
@@ -83,36 +89,13 @@ final class ChangeWarnings {
       if (zone != null && !zone.get().notes().isEmpty()) {
         var timed = new TimedWarnings(zone.get(), store.hasher());
         for (var operation : edit.getOperations().getOperationsList()) {
-          var key = key(operation);
-          if (!key.getOwner().isEmpty()) {
-            var owner = Arguments.owner(key.getOwner(), zone.get().origin());
-            int type = key.getType().isEmpty() ? RrType.ANY : Arguments.type(key.getType());
-            warnings.addAll(timed.ofUnchanged(owner, type));
-          }
+          new OperationTarget(zone.get().origin())
+              .of(operation)
+              .ifPresent(key -> warnings.addAll(timed.ofUnchanged(key)));
         }
       }
     }
     return List.copyOf(warnings);
-  }
-
-  private static RRsetKey key(Operation operation) {
-    return switch (operation.getOperationCase()) {
-      case SET -> key(operation.getSet().getOwner(), operation.getSet().getType());
-      case ADD -> key(operation.getAdd().getOwner(), operation.getAdd().getType());
-      case REMOVE_RECORDS ->
-          key(operation.getRemoveRecords().getOwner(), operation.getRemoveRecords().getType());
-      case PATCH ->
-          key(
-              operation.getPatch().getRrset().getOwner(),
-              operation.getPatch().getRrset().getType());
-      case REMOVE_RRSET -> operation.getRemoveRrset();
-      case REMOVE_NAME -> key(operation.getRemoveName(), "");
-      case PTR_SOURCES, RESET, OPERATION_NOT_SET -> RRsetKey.getDefaultInstance();
-    };
-  }
-
-  private static RRsetKey key(String owner, String type) {
-    return RRsetKey.newBuilder().setOwner(owner).setType(type).build();
   }
 
   /// Returns the warnings about the apex of a zone that a changeset creates or replaces.

@@ -23,6 +23,7 @@ import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.store.AutomaticPtrs;
 import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.OverlayRules;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
@@ -104,6 +105,14 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator locat
               !request.getWithoutUpdates()
                   || !(change.byUpdate() || ignored.covers(change.owner(), change.type())))
           .forEach(changes::add);
+    }
+    if (request.hasNewOrigin() && zone.isOverlay()) {
+      try (var base = lease(ZoneId.of(zone.origin()))) {
+        PermanentState.changes(base.get(), store.hasher()).stream()
+            .filter(
+                it -> OverlayRules.isInherited(zone, it.owner(), NoteKind.recordType(it.type())))
+            .forEach(changes::add);
+      }
     }
     if (request.getWithoutUpdates()) {
       var omitted = new OmittedRRsets(zone, ignored, store.hasher());

@@ -201,7 +201,7 @@ public record HistoryHandler(
     try (var held = store.lease(zone).orElse(null)) {
       return held != null && held.get().serial() == serial
           ? Stream.concat(
-                  ChangeWarnings.of(held.get(), store.hasher(), changes).stream(),
+                  ChangeWarnings.of(held.get(), store, changes).stream(),
                   ofViews.ofCommitted(held.get(), changes).stream())
               .toList()
           : List.of();

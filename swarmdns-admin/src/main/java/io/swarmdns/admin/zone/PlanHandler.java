@@ -191,7 +191,7 @@ public record PlanHandler(
         var changes = group.state().withoutDnssec(zone, all);
         var after = Objects.requireNonNull(proposal.version(zone));
         summary
-            .addAllWarnings(ChangeWarnings.of(after, group.store().hasher(), changes))
+            .addAllWarnings(ChangeWarnings.of(after, group.store(), changes))
             .addAllWarnings(ofViews.ofChanges(after, changes));
         yield new ZonePlan(
             summary,

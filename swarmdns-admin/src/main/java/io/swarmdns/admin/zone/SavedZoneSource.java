@@ -137,20 +137,25 @@ record SavedZoneSource(ImportFile file, Actor actor, GroupState state, Instant n
                 "it has timed changes, which are not supported by every node; upgrade all nodes first");
             TimedNotes.validate(owner, type, note);
             var restored = new RRsetChange(owner, type, note, note);
-            changes.add(TimedNotes.returning(restored, current, this::stopReason));
+            changes.add(TimedNotes.returning(restored, current, part -> returned(zone.id(), part)));
           }
         });
     return changes;
   }
 
-  /// A timed change runs in the name of its author, which only an owner may choose.
-  private Optional<String> stopReason(TimedChange change) {
+  /// A timed change runs in the name of its author, which only an owner of all zones may choose.
+  private TimedChange returned(ZoneId id, TimedChange saved) {
+    var change = actor.scope().all() ? saved : saved.withRestrictedSources();
     if (change.dueMillis() <= now.toEpochMilli()) {
-      return Optional.of(TimedChange.OVERDUE_AFTER_RESTORE);
+      return change.stopped(TimedChange.OVERDUE_AFTER_RESTORE);
     }
-    return actor.level() == Level.OWNER
-        ? Optional.empty()
-        : Optional.of("the zone was restored by " + actor.author() + ", who is not an owner");
+    if (state.has(id)) {
+      return change.stopped("a restore has brought it back after it had ended");
+    }
+    return actor.level() == Level.OWNER && actor.scope().all()
+        ? change
+        : change.stopped(
+            "the zone was restored by " + actor.author() + ", who is not an owner of all zones");
   }
 
   /// Applies the zone's overrides to the current base zone, in exchange for the caller's reference.

@@ -16,6 +16,7 @@ import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -52,9 +53,12 @@ final class RestoreOperations {
     var zone = model.zone(as);
     step.skipIf(zone.isOverlay && !saved.isOverlay);
     step.mustRefuseIf(zone.isSecondary || zone.isOverlay != saved.isOverlay);
+    var present = Map.copyOf(zone.timed);
     zone.copyContent(saved);
     if (!as.equals(id)) {
       zone.timed.clear();
+    } else if (step.before.zones.containsKey(id)) {
+      zone.timed.replaceAll((key, it) -> it.equals(present.get(key)) ? it : it.held());
     }
     zone.rrsets.replaceAll((key, rrset) ->
         key.type().equals("ALIAS") && !as.equals(id)

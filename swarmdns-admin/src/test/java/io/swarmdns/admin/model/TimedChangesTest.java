@@ -175,8 +175,10 @@ class TimedChangesTest extends SettingsFilesFixture {
         "--request-id " + HexFormat.of().formatHex(cluster.holder().node.requestId().toByteArray());
     var line = "record add a.test @ TXT one --for 1h " + id;
     var output = ctl(0, line);
-    assertMentions(ctl(0, line), "had already applied");
+    var repeated = ctl(0, line);
+    assertMentions(repeated, "had already applied");
     assertEquals(1, changes().size(), output);
+    assertMentions(repeated, "change confirm a.test. " + changes().getFirst().getId());
   }
 
   @Test
@@ -255,7 +257,7 @@ class TimedChangesTest extends SettingsFilesFixture {
   void aFileDoesNotConfirmATemporaryChange() throws Exception {
     var id = timed("record set a.test www A 192.0.2.9 --for 10m");
     zone("a.test", RECORDS.replace("192.0.2.1", "192.0.2.9"));
-    assertMentions(apply(0), "swarmctl change confirm a.test. " + id);
+    assertMentions(apply(6), "swarmctl change confirm a.test. " + id);
     assertMentions(ctl(0, "change cancel a.test " + id), "swarmctl diff");
 
     timed("record set a.test www A 192.0.2.9 --for 10m --at " + in(60));
@@ -275,6 +277,7 @@ class TimedChangesTest extends SettingsFilesFixture {
 
     var id = timed("record set a.test www A 192.0.2.9 --for 10m");
     ctl(0, "record lock a.test www A");
+    assertMentions(ctl(0, "change list a.test"), "will stop: www.a.test. A is locked");
     pass(11);
     assertStopped("guard locked");
     ctl(3, "change cancel a.test " + id);
@@ -296,6 +299,9 @@ class TimedChangesTest extends SettingsFilesFixture {
     command.caller = new Caller.KeyHolder("deploy");
     var id = timed("record set a.test www A 192.0.2.9 --lower-ttl 60 --at " + in(30));
     timed("record add a.test @ TXT one --for 20m");
+    Files.writeString(home.resolve("mixed"), "set db A 192.0.2.8\nset extra A 192.0.2.8");
+    ctl(0, "record set a.test db A 192.0.2.7 --ttl 60");
+    timed("record batch a.test ~/mixed --for 20m");
     command.caller = new Caller.KeyHolder("other");
     assertMentions(ctl(0, "change list"), "no timed changes");
     ctl(3, "change cancel a.test " + id);
@@ -308,6 +314,8 @@ class TimedChangesTest extends SettingsFilesFixture {
     pass(30);
     assertEquals("3600 192.0.2.1", www());
     assertEquals("3600 spf", answer("a.test.", Type.TXT));
+    assertEquals("60 192.0.2.8", answer("db.a.test.", Type.A));
+    assertEquals("", answer("extra.a.test.", Type.A));
     assertStopped("revoked");
     var history = ctl(0, "zone history a.test").lines().filter(line -> line.contains("reverted"));
     assertMentions(history.findFirst().orElseThrow(), "API key deploy");
@@ -331,6 +339,71 @@ class TimedChangesTest extends SettingsFilesFixture {
     ctl(0, "diff ~/out");
     pass(11);
     assertEquals(before, annotatedRecords());
+  }
+
+  @Test
+  void aRestrictedAuthorsStepsDoNotRestrictTheFormerSourceRecord() throws Exception {
+    ctl(0, "record set a.test inner A 10.0.0.5 --ttl 600");
+    ctl(0, "record set a.test app ALIAS inner --ttl 600");
+    ctl(0, "api-key create deploy --level editor --zone a.test");
+    cluster.settle("");
+    command.caller = new Caller.KeyHolder("deploy");
+    timed("record set a.test app ALIAS www --for 10m");
+    pass(11);
+    assertMentions(answer("app.a.test.", Type.A), "10.0.0.5");
+
+    ctl(0, "change cancel a.test " + timed("record set a.test app ALIAS www --for 10m"));
+    timed("record set a.test app ALIAS www --lower-ttl 60 --at " + in(5));
+    pass(1);
+    assertEquals("60 10.0.0.5", answer("app.a.test.", Type.A));
+  }
+
+  @Test
+  void aPoolIsInUseWhileATimedChangeNeedsIt() throws Exception {
+    ctl(0, "pool create old --target 203.0.113.1");
+    ctl(0, "pool create next --target 203.0.113.2");
+    ctl(0, "record set a.test shop POOL old --ttl 60");
+    timed("record set a.test shop A 192.0.2.9 --replace --for 10m");
+    var id = timed("record set a.test new POOL next --at " + in(60));
+    assertMentions(ctl(3, "pool delete old --yes"), "shop.a.test.");
+    assertMentions(ctl(3, "pool delete next --yes"), "new.a.test.");
+    ctl(0, "change cancel a.test " + id);
+    ctl(0, "pool delete next --yes");
+  }
+
+  @Test
+  void aDeletedRecordDoesNotReturnToAReplacedRRset() throws Exception {
+    ctl(0, "record add a.test www A 192.0.2.2");
+    timed("record delete a.test www A 192.0.2.2 --for 10m");
+    assertMentions(ctl(0, "record set a.test www A 198.51.100.7"), "will now stop");
+    pass(11);
+    assertEquals("3600 198.51.100.7", www());
+    assertStopped("changed in the meantime");
+  }
+
+  @Test
+  void changesThatDependOnATemporaryStateAreRefused() throws Exception {
+    timed("record set a.test www A 192.0.2.9 --for 10m");
+    timed("record add a.test @ TXT one --ttl 300 --for 10m");
+    for (var line : List.of("set www A 192.0.2.9", "add @ TXT one", "add @ TXT b --ttl 60")) {
+      Files.writeString(home.resolve("batch"), line + "\nset api A 192.0.2.9");
+      assertMentions(ctl(3, "record batch a.test ~/batch --at " + in(20)), "already has");
+    }
+    assertMentions(ctl(3, "record rename a.test www web"), "would not follow the rename");
+    assertEquals(2, changes().size());
+  }
+
+  @Test
+  void temporaryRecordsOfABaseZoneDoNotSilentlyBecomePermanent() throws Exception {
+    ctl(0, "view create office --from 10.0.0.0/8");
+    ctl(0, "zone create a.test --view office --overlay");
+    timed("record add a.test @ TXT secret --for 10m");
+    timed("record set a.test www A 192.0.2.9 --for 10m");
+    var node = cluster.holder().node;
+    node.importText(node.header("b.test.").setCopyOf("a.test..office").setMustBeNew(true), "");
+    assertEquals("3600 192.0.2.1", answer("www.b.test.", Type.A));
+    assertEquals("3600 spf", answer("b.test.", Type.TXT));
+    assertMentions(ctl(0, "record add a.test @ TXT own --view office"), "the override keeps");
   }
 
   private List<NotedRRset> annotatedRecords() {

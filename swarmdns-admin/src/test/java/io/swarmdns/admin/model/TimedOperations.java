@@ -73,7 +73,8 @@ final class TimedOperations {
           default -> now.minus(given);
         };
     boolean lowersTtl = startHours > 0 && step.oneIn(2);
-    boolean isPartial = !verb.equals("set") && !lowersTtl;
+    boolean isPartial =
+        !lowersTtl && (verb.equals("add") || (!verb.equals("set") && periodHours == 0));
     long nowMillis = step.at.context.clock().millis();
     long startMillis = startHours == 0 ? nowMillis : step.cluster.hour(startHours);
     long endMillis = periodHours == 0 ? 0 : step.cluster.hour(startHours + periodHours);
@@ -89,10 +90,13 @@ final class TimedOperations {
             Stage.WAITING,
             false);
     var zone = step.model.zone(id);
+    boolean skipsRecords =
+        isPartial && !change.before().plus(change.after()).records().equals(given.records());
     boolean isRefused =
         step.mustBeRefused()
             || next.equals(now)
-            || zone.timed.values().stream().anyMatch(it -> conflict(it, change));
+            || zone.timed.values().stream()
+                .anyMatch(it -> conflict(it, change) || (skipsRecords && it.owner().equals(owner)));
 
     var request = TimedEditRequest.newBuilder().setEdit(request(step, id, verb, owner, given));
     if (startHours > 0) {

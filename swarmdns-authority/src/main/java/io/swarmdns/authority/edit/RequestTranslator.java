@@ -150,6 +150,13 @@ record RequestTranslator(GroupContents state, EditPolicy policy) {
     try (var zone = state.lease(id).orElse(null)) {
       var notes = zone == null ? ZoneNotes.NONE : zone.get().notes();
       for (var names : renames.entrySet()) {
+        if (notes.at(names.getKey()).keySet().stream().anyMatch(NoteKind.TIMED::has)) {
+          throw new ChangesetRefused(
+              Refused.Kind.PRECONDITION,
+              id,
+              "%s has a timed change, which would not follow the rename; confirm or cancel it first, see swarmctl change list %s"
+                  .formatted(names.getKey(), id));
+        }
         for (var note : notes.at(names.getKey()).entrySet()) {
           int type = note.getKey();
           if (NoteRule.RENAMED.includes(type)) {

@@ -118,7 +118,7 @@ public final class ImportBase implements AutoCloseable {
     return foreign.contradictedCount();
   }
 
-  /// Returns the number of RRsets in a temporary state for which the loaded file has new data.
+  /// Returns the number of RRsets of timed changes for which the loaded file has other data.
   public int deferredRRsets() {
     return foreign.deferredCount();
   }

@@ -12,6 +12,7 @@ import io.swarmdns.zone.store.DerivedData;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.store.UpdatedRRsets;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -173,11 +175,7 @@ public record NewTimedChange(
     for (var rrset : rrsets) {
       for (var other : TimedNotes.parts(zone.notes(), rrset.owner(), rrset.type())) {
         if (!rrset.isCompatible(other.rrsets().getFirst())) {
-          throw refused(
-              Kind.INVALID,
-              "%s already has %s".formatted(rrset, other),
-              "confirm or cancel that change first, for example with: swarmctl change cancel %s %s"
-                  .formatted(zone.id(), other.id()));
+          throw occupied(other);
         }
       }
     }
@@ -187,6 +185,26 @@ public record NewTimedChange(
           "the zone has reached the limit of %,d timed changes".formatted(PER_ZONE_MAX),
           "combine changes with swarmctl record batch, or cancel some");
     }
+  }
+
+  /// Rejects an operation that may be without effect only until another timed change continues.
+  ///
+  /// @param skipped the RRsets for which this change stores less than its operations request
+  public void checkSkipped(Set<UpdatedRRsets.Key> skipped) throws TimedChangeRefused {
+    for (var key : skipped) {
+      var others = TimedNotes.parts(zone.notes(), key);
+      if (!others.isEmpty()) {
+        throw occupied(others.getFirst());
+      }
+    }
+  }
+
+  private TimedChangeRefused occupied(TimedChange other) {
+    return refused(
+        Kind.INVALID,
+        "%s already has %s".formatted(other.rrsets().getFirst(), other),
+        "confirm or cancel that change first, for example with: swarmctl change cancel %s %s"
+            .formatted(zone.id(), other.id()));
   }
 
   private void checkSize(TimedChange change) throws TimedChangeRefused {

@@ -26,7 +26,7 @@ public record TimedAuthors(Settings cluster, ZoneId zone) {
     return removesAdditions || (hasEnrolment(header) && hasApiKey(header))
         ? Optional.empty()
         : Optional.of(
-            "the credential of %s was revoked, or no longer permits the change"
+            "the credential of %s was revoked or removed, or no longer permits the change"
                 .formatted(header.getAuthor()));
   }
 

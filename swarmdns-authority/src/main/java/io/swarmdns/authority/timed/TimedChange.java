@@ -2,10 +2,12 @@ package io.swarmdns.authority.timed;
 
 import io.swarmdns.proto.StoredTimedChange;
 import io.swarmdns.proto.StoredTimedChange.Stage;
+import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.RRsetData;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -107,8 +109,21 @@ public record TimedChange(StoredTimedChange header, List<TimedRRset> rrsets) {
     return rrsets.stream().allMatch(TimedRRset::isAddition);
   }
 
+  /// A change that has already stopped keeps its reason.
   public TimedChange stopped(String reason) {
-    return with(header.toBuilder().setStopReason(shortened(reason, REASON_LENGTH_MAX)));
+    return isStopped()
+        ? this
+        : with(header.toBuilder().setStopReason(shortened(reason, REASON_LENGTH_MAX)));
+  }
+
+  /// Returns a change whose revert restores source records only as restricted ones.
+  public TimedChange withRestrictedSources() {
+    var restricted = new ArrayList<TimedRRset>();
+    for (var rrset : rrsets) {
+      var stored = rrset.stored().toBuilder().setRestricted(RrType.isPseudo(rrset.type()));
+      restricted.add(new TimedRRset(rrset.owner(), rrset.type(), stored.build()));
+    }
+    return new TimedChange(header, restricted);
   }
 
   TimedChange withRestoredTtl() {

@@ -96,13 +96,17 @@ public final class TimedImport {
         : rrset.isSame(inFile, rrset.after());
   }
 
-  /// Whether the file has data that the change does not lead to. The file of an overlay may omit an
-  /// inherited RRset.
+  /// The file of an overlay may omit an inherited RRset.
+  private boolean isLeftToBase(TimedRRset rrset) {
+    return rrset.stored().getInherited() && read(text, rrset) == null;
+  }
+
+  /// Whether the file has data that the change does not lead to.
   private boolean hasOtherData(TimedChange change, TimedRRset rrset) {
     var inFile = read(text, rrset);
     return !rrset.isPartial()
         && isUntouched(change, rrset)
-        && !(inFile == null && rrset.stored().getInherited())
+        && !isLeftToBase(rrset)
         && !rrset.isSame(inFile, rrset.before())
         && !(hasNewData(rrset) && (change.isStarted() || !change.isTemporary()))
         && !rrset.isSame(inFile, change.expected(rrset));
@@ -135,10 +139,13 @@ public final class TimedImport {
           .setAdvice(
               "also put the new records into the file and into Git, or a later import will revert them");
     }
-    if (change.isTemporary() && change.isStarted() && missing.isEmpty() && !rrsets.isEmpty()) {
-      return about(change, rrsets, ", which will be reverted although the file has its records")
+    var declared =
+        rrsets.stream().filter(rrset -> hasNewData(rrset) && !isLeftToBase(rrset)).toList();
+    if (change.isTemporary() && change.isStarted() && !declared.isEmpty()) {
+      deferred += declared.size();
+      return about(change, declared, ", which will be reverted although the file has this state")
           .setAdvice(
-              "to keep them, run: swarmctl change confirm %s %s"
+              "to keep it, run: swarmctl change confirm %s %s"
                   .formatted(current.id(), change.id()));
     }
     return about(change, change.rrsets(), ", which the import leaves alone").setInformational(true);

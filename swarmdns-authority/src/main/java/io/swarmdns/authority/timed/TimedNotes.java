@@ -5,9 +5,12 @@ import io.swarmdns.proto.StoredTimedChange;
 import io.swarmdns.proto.StoredTimedRRset;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.steer.HealthCheck.Reach;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.store.SourceRecord;
+import io.swarmdns.zone.store.UpdatedRRsets;
 import io.swarmdns.zone.store.ZoneNotes;
 import io.swarmdns.zone.text.RecordTable;
 import java.util.ArrayList;
@@ -16,7 +19,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Reads and writes the notes of the kind [NoteKind#TIMED]. The note of an RRset has one record for
@@ -35,7 +38,10 @@ public final class TimedNotes {
     notes.forEach((owner, type, note) -> {
       if (NoteKind.TIMED.has(type)) {
         for (var part : parts(owner, type, note)) {
-          headers.putIfAbsent(part.id(), part.header());
+          // A restore may have stopped only some parts of a change.
+          if (part.isStopped() || !headers.containsKey(part.id())) {
+            headers.put(part.id(), part.header());
+          }
           rrsets.computeIfAbsent(part.id(), _ -> new ArrayList<>()).addAll(part.rrsets());
         }
       }
@@ -56,7 +62,20 @@ public final class TimedNotes {
     return parts(owner, NoteKind.TIMED.on(type), notes.at(owner).get(NoteKind.TIMED.on(type)));
   }
 
-  /// Like the other overload, for the content of a note.
+  /// Like the other overloads. The type ANY selects all RRsets of the name.
+  public static List<TimedChange> parts(ZoneNotes notes, UpdatedRRsets.Key key) {
+    var parts = new ArrayList<TimedChange>();
+    for (var note : notes.at(key.owner()).entrySet()) {
+      int type = note.getKey();
+      if (NoteKind.TIMED.has(type)
+          && (key.type() == RrType.ANY || key.type() == NoteKind.recordType(type))) {
+        parts.addAll(parts(key.owner(), type, note.getValue()));
+      }
+    }
+    return parts;
+  }
+
+  /// Like the other overloads, for the content of a note.
   ///
   /// @throws IllegalArgumentException if the note is malformed
   public static List<TimedChange> parts(DomainName owner, int noteType, @Nullable RRsetData note) {
@@ -75,6 +94,20 @@ public final class TimedNotes {
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalArgumentException("a timed change of " + owner + " is malformed", e);
     }
+  }
+
+  /// Returns the source records that a later step or a cancellation can write.
+  public static List<SourceRecord> pendingSources(ZoneNotes notes) {
+    var sources = new ArrayList<SourceRecord>();
+    for (var change : changes(notes)) {
+      for (var rrset : change.rrsets()) {
+        var data = change.isStarted() ? rrset.before() : rrset.after();
+        if (data != null && RrType.isPseudo(rrset.type())) {
+          sources.add(new SourceRecord(rrset.owner(), rrset.type(), data, Reach.PUBLIC_ONLY));
+        }
+      }
+    }
+    return sources;
   }
 
   /// Checks a note that comes from a client.
@@ -127,26 +160,24 @@ public final class TimedNotes {
   /// Adapts the changes of an undo or a rollback. A timed change that they bring back, or return to
   /// an earlier stage, is stopped, because it would otherwise repeat a step.
   public static List<RRsetChange> rewound(Collection<RRsetChange> changes, ZoneNotes current) {
-    var reason = Optional.of("an undo or a rollback has returned it to an earlier state");
+    UnaryOperator<TimedChange> stop =
+        part -> part.stopped("an undo or a rollback has returned it to an earlier state");
     return changes.stream()
-        .map(change ->
-            NoteKind.TIMED.has(change.type()) ? returning(change, current, _ -> reason) : change)
+        .map(
+            change -> NoteKind.TIMED.has(change.type()) ? returning(change, current, stop) : change)
         .toList();
   }
 
-  /// Stops timed changes that a change of a note brings back.
+  /// Adapts the timed changes that a change of a note brings back.
   ///
-  /// @param stopReason applied to each running change that the current note lacks in this form
+  /// @param adaptation applied to each part that the current note lacks in this form
   public static RRsetChange returning(
-      RRsetChange change, ZoneNotes current, Function<TimedChange, Optional<String>> stopReason) {
+      RRsetChange change, ZoneNotes current, UnaryOperator<TimedChange> adaptation) {
     var owner = change.owner();
     int type = change.type();
     var present = parts(owner, type, current.at(owner).get(type));
     var parts = new ArrayList<>(parts(owner, type, change.after()));
-    parts.replaceAll(part ->
-        part.isStopped() || present.contains(part)
-            ? part
-            : stopReason.apply(part).map(part::stopped).orElse(part));
+    parts.replaceAll(part -> present.contains(part) ? part : adaptation.apply(part));
     return new RRsetChange(owner, type, change.before(), note(type, parts));
   }
 }

@@ -83,7 +83,7 @@ public record TimedRRset(DomainName owner, int type, StoredTimedRRset stored) {
   }
 
   /// Returns the records that a partial change adds or removes.
-  RRsetData ownRecords() {
+  public RRsetData ownRecords() {
     var records = new ArrayList<>(without(before(), null));
     records.addAll(without(after(), null));
     return new RRsetData(0, records);
@@ -120,10 +120,17 @@ public record TimedRRset(DomainName owner, int type, StoredTimedRRset stored) {
     return ByteBuffer.wrap(folded);
   }
 
-  /// Whether two changes of this RRset leave each other's records alone.
+  private boolean changesTtl() {
+    return stored.hasBefore()
+        && stored.hasAfter()
+        && stored.getBefore().getTtlSeconds() != stored.getAfter().getTtlSeconds();
+  }
+
+  /// Whether two changes of this RRset leave each other's records and TTL alone.
   boolean isCompatible(TimedRRset other) {
     return isPartial()
         && other.isPartial()
+        && !(changesTtl() && other.changesTtl())
         && !overlap(before(), other.before())
         && !overlap(before(), other.after())
         && !overlap(after(), other.before())

@@ -13,6 +13,13 @@ public final class TimedRequests {
 
   private TimedRequests() {}
 
+  /// Prepares a request that writes no new records. Its edit sets the marks of source records
+  /// itself, so the leader must not restrict them to the author's scope. The caller must have
+  /// checked that the author may change the zone.
+  public static SubmitRequest.Builder keepingMarks(SubmitRequest.Builder request) {
+    return request.setAllZonesAllowed(true);
+  }
+
   /// Completes a request that has the author, the request ID and the comment, and no zone.
   ///
   /// @param event what the edit does, which precedes the comment in the zone's history

@@ -1,6 +1,7 @@
 package io.swarmdns.authority.timed;
 
 import io.swarmdns.authority.timed.TimedChange.Step;
+import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.DerivedData;
@@ -11,6 +12,7 @@ import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -150,6 +152,24 @@ public final class TimedSteps {
     return edit(change, Optional.of(stopped), rrset -> withRestoredTtl(change, rrset));
   }
 
+  /// Like [#stop], but also removes the records that a started temporary change has added. An RRset
+  /// that has replaced one of another type stays, because the name would otherwise have no records.
+  public List<RRsetChange> stopWithoutAdditions(TimedChange change, String reason) {
+    var replaced = new HashSet<DomainName>();
+    change.rrsets().stream()
+        .filter(rrset -> rrset.after() == null)
+        .forEach(rrset -> replaced.add(rrset.owner()));
+    return edit(
+        change,
+        Optional.of(change.stopped(reason).withRestoredTtl()),
+        rrset ->
+            rrset.isAddition()
+                    && !replaced.contains(rrset.owner())
+                    && !isChangedByOthers(change, rrset, rrset.before())
+                ? rrset.transition(current(rrset), rrset.after(), rrset.before())
+                : withRestoredTtl(change, rrset));
+  }
+
   /// Marks a change as stopped, and leaves the records unchanged.
   public List<RRsetChange> hold(TimedChange change, String reason) {
     return store(change.stopped(reason));
@@ -203,11 +223,10 @@ public final class TimedSteps {
   }
 
   private boolean isRestricted(TimedRRset rrset, RRsetData next) {
-    boolean keepsRecords = rrset.without(next, current(rrset)).isEmpty();
     return RrType.isPseudo(rrset.type())
-        && (keepsRecords
-            ? zone.notes().at(rrset.owner()).containsKey(NoteKind.RESTRICTED.on(rrset.type()))
-            : rrset.stored().getRestricted());
+        && (rrset.isSame(next, rrset.before())
+            ? rrset.stored().getRestricted()
+            : zone.notes().at(rrset.owner()).containsKey(NoteKind.RESTRICTED.on(rrset.type())));
   }
 
   private RRsetChange write(TimedRRset rrset, @Nullable RRsetData next, boolean isDynamic) {

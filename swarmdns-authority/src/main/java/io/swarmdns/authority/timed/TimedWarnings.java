@@ -1,11 +1,14 @@
 package io.swarmdns.authority.timed;
 
 import io.swarmdns.proto.TextProblem;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.OverlayRules;
 import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.store.UpdatedRRsets;
+import io.swarmdns.zone.store.ZoneNotes;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.RecordTypes;
 import java.util.ArrayList;
@@ -66,23 +69,35 @@ public record TimedWarnings(ZoneVersion zone, NameHash hasher) {
     return about(part, "%s has %s".formatted(rrset, part)).setInformational(true).build();
   }
 
+  /// Returns the warnings about overrides that have copied temporary records from the base zone.
+  public List<TextProblem> ofOverrides(List<RRsetChange> changes, ZoneNotes base) {
+    var warnings = new ArrayList<TextProblem>();
+    for (var change : changes) {
+      if (NoteKind.isNote(change.type())
+          || OverlayRules.isInherited(zone, change.owner(), change.type())) {
+        continue;
+      }
+      for (var part : TimedNotes.parts(base, change.owner(), change.type())) {
+        var rrset = part.rrsets().getFirst();
+        var temporary = new RRsetData(0, rrset.without(rrset.after(), rrset.before()));
+        if (part.isTemporary() && part.isStarted() && rrset.overlap(change.after(), temporary)) {
+          var message =
+              "%s has %s in the base zone, but the override keeps its records after the revert";
+          warnings.add(
+              about(part, message.formatted(rrset, part))
+                  .setAdvice("delete them from the override if they must expire there too")
+                  .build());
+        }
+      }
+    }
+    return warnings;
+  }
+
   /// Returns the warnings for an edit that has had no effect on an RRset. Its author may believe
   /// that the records are now permanent.
-  ///
-  /// @param type [RrType#ANY] for all RRsets of the name
-  public List<TextProblem> ofUnchanged(DomainName owner, int type) {
+  public List<TextProblem> ofUnchanged(UpdatedRRsets.Key key) {
     var warnings = new ArrayList<TextProblem>();
-    var parts = new ArrayList<TimedChange>();
-    zone.notes()
-        .at(owner)
-        .forEach((noteType, note) -> {
-          if (type == RrType.ANY
-              ? NoteKind.TIMED.has(noteType)
-              : noteType == NoteKind.TIMED.on(type)) {
-            parts.addAll(TimedNotes.parts(owner, noteType, note));
-          }
-        });
-    for (var part : parts) {
+    for (var part : TimedNotes.parts(zone.notes(), key)) {
       if (!part.isStopped()) {
         var advice =
             part.isStarted()

@@ -60,6 +60,31 @@ class TimedChangesIT {
     }
   }
 
+  @Test
+  void theHttpApiCreatesListsAndEndsTimedChanges() throws Exception {
+    try (var cluster = new TestCluster().inProcess()) {
+      cluster.configure(ApiClient.CONFIGURATION);
+      var node = cluster.found("n1");
+      var api = ApiClient.of(cluster, node, "deploy", "--level", "owner");
+      api.expect(201, ApiClient.create("timed.test."));
+      var body =
+          " {'timing': {'for_seconds': 3600}, 'changeset': {'zones': [{'origin': 'timed.test.', 'operations': {'operations': [{'set': {'owner': 'www', 'type': 'A', 'records': ['192.0.2.9']}}]}}]}}";
+      assertTrue(api.expect(200, "POST timed-changes?dry_run" + body).contains("'REVERT'"));
+      api.expect(422, "POST timed-changes" + body.replace("for_seconds", "at_millis"));
+
+      for (var action : List.of("cancel", "confirm")) {
+        var id =
+            api.expect(201, "POST timed-changes" + body).replaceFirst(".*'id':'(\\w+)'.*", "$1");
+        assertTrue(api.expect(200, "GET zones/timed.test./timed-changes").contains(id));
+        var path = "POST zones/timed.test./timed-changes/" + id + "/" + action;
+        assertFalse(api.expect(200, path).contains("timed_change"));
+        assertEquals(action.equals("confirm"), node.answers(WWW, "192.0.2.9"));
+        api.expect(404, path);
+      }
+      assertTrue(api.expect(200, "GET timed-changes").contains("'changes':[]"));
+    }
+  }
+
   private void start(TestCluster cluster) throws Exception {
     for (var name : List.of("n1", "n2", "n3")) {
       var node = cluster.add(name);

@@ -65,6 +65,8 @@ final class DueSteps {
   /// Each action is the fallback if the leader rejects the one before it.
   private enum Action {
     ADVANCE,
+    /// Like STOP, but also removes the temporary additions of an author who was revoked.
+    REVOKE,
     /// Stops the change, and restores its lowered TTL.
     STOP,
     /// Stops the change, and leaves all records unchanged.
@@ -96,9 +98,12 @@ final class DueSteps {
         var obstacle = lateness(change).or(() -> obstacles.of(change));
         if (change.dueMillis() <= restoredMillis) {
           attempts.add(submit(zone, change, Action.HOLD, TimedChange.OVERDUE_AFTER_RESTORE));
+        } else if (obstacle.isEmpty()) {
+          attempts.add(submit(zone, change, Action.ADVANCE, ""));
         } else {
-          var action = obstacle.isPresent() ? Action.STOP : Action.ADVANCE;
-          attempts.add(submit(zone, change, action, obstacle.orElse("")));
+          boolean isRevoked = change.nextStep() == Step.REVERT && obstacles.isRevoked(change);
+          attempts.add(
+              submit(zone, change, isRevoked ? Action.REVOKE : Action.STOP, obstacle.get()));
         }
       }
     }
@@ -134,6 +139,7 @@ final class DueSteps {
     var request =
         switch (action) {
           case ADVANCE -> request(change, event(change.nextStep()), steps.advance(change));
+          case REVOKE -> request(change, "stopped", steps.stopWithoutAdditions(change, reason));
           case STOP -> request(change, "stopped", steps.stop(change, reason));
           case HOLD -> request(change, "stopped", steps.hold(change, reason));
         };
@@ -142,6 +148,9 @@ final class DueSteps {
       if (request.getByOwner()) {
         request.getChangesetBuilder().addOverride(Guard.LOCKED.toString());
       }
+    }
+    if (action != Action.ADVANCE || change.nextStep() != Step.SWITCH) {
+      TimedRequests.keepingMarks(request);
     }
     return new Attempt(change, action, reason, group.leader().submit(request.build()));
   }
@@ -214,10 +223,12 @@ final class DueSteps {
           || TimedNotes.find(zone.get().notes(), change.id()).filter(change::equals).isEmpty()) {
         return Optional.empty();
       }
-      return Optional.of(
-          rejected.action() == Action.ADVANCE
-              ? submit(zone.get(), change, Action.STOP, "the step was refused: " + outcome.text())
-              : submit(zone.get(), change, Action.HOLD, rejected.reason()));
+      if (rejected.action() == Action.ADVANCE) {
+        return Optional.of(
+            submit(zone.get(), change, Action.STOP, "the step was refused: " + outcome.text()));
+      }
+      var next = rejected.action() == Action.REVOKE ? Action.STOP : Action.HOLD;
+      return Optional.of(submit(zone.get(), change, next, rejected.reason()));
     }
   }
 }

@@ -109,7 +109,9 @@ public final class TimedChangeJob implements GroupEvents.Listener {
       if (change.isStopped()) {
         found.add(subject + " has stopped: " + change.header().getStopReason());
       } else {
-        obstacles.of(change).ifPresent(reason -> found.add(subject + " will stop: " + reason));
+        obstacles
+            .expected(change)
+            .ifPresent(reason -> found.add(subject + " will stop: " + reason));
       }
     }
     return found;
