@@ -47,7 +47,8 @@ async function told(origin, entry) {
   const sets = [...new Set(records.map(([, , owner, type]) => `${unicodeName(relative(owner, origin))} ${type}`))];
   if (sets.length === 0 && plan.lines.some((line) => /^.; automatic PTR/.test(line)))
     return "Automatic PTR records configured";
-  if (sets.length === 0) return "Comments or disabled records changed";
+  if (sets.length === 0)
+    return entry.comment.startsWith("timed change ") ? "No records changed" : "Comments or disabled records changed";
   const [gone, added] = ["-", "+"].map((sign) =>
     records
       .filter((each) => each[1] === sign)
