@@ -2,12 +2,13 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { api, click, confirm, dns, look, page, see, visit, ZONE } from "./harness.js";
+import { api, click, confirm, dns, look, page, see, showTab, visit, ZONE } from "./harness.js";
 
 test("the deletion of a busy name in a protected zone needs an override", async () => {
   await api("POST", "zones", { name: "safe.example.", kind: "Native", zone: ZONE });
   await dns.resolve4("blog.safe.example");
   await visit("zone?name=safe.example");
+  await showTab("Protection");
   await page.getByRole("switch", { name: "Protect this zone" }).click();
   await see("queries have been observed only since");
   await confirm("Close");
@@ -15,6 +16,7 @@ test("the deletion of a busy name in a protected zone needs an override", async 
   await page.getByRole("dialog").getByLabel("Name").fill("mail");
   await confirm("Lock");
   await see("is locked");
+  await showTab("Records");
   await click(/^Delete www A /);
   await see("blog.safe.example. CNAME points to it");
   await look("guard-preview");
@@ -22,7 +24,9 @@ test("the deletion of a busy name in a protected zone needs an override", async 
   await page.getByLabel("Override in-use").check();
   await look("guard-override");
   await confirm("Commit anyway");
+  await showTab("History");
   await see("[overrides in-use]");
+  await showTab("Records");
   await assert.rejects(dns.resolve4("www.safe.example"));
 });
 
@@ -37,6 +41,7 @@ test("a dangling record is shown in its row and in the zone list", async () => {
   await visit("zones?only=troubled");
   await see("blog.safe.example.: the target");
   await visit("zone?name=safe.example");
+  await showTab("More");
   await click("Delete zone");
   await page.getByLabel("Override in-use").check();
   await page.getByLabel("Override locked").check();

@@ -58,6 +58,7 @@ export const replace = (zone, name, type, content, more) =>
   });
 export const click = (name) => page.getByRole("button", { name }).first().click();
 export const confirm = (name) => page.getByRole("dialog").getByRole("button", { name, exact: true }).click();
+export const showTab = (name) => page.getByRole("tab", { name }).click();
 export const type = (label, text) => page.getByLabel(label).first().fill(text);
 export const see = (text, at = page) => at.getByText(text).first().waitFor();
 

@@ -2,6 +2,7 @@
 // cluster and runs them.
 
 import "./record-text-tests.js";
+import "./text-tests.js";
 import "./start-journeys.js";
 import "./zone-journeys.js";
 import "./steering-journeys.js";
@@ -11,6 +12,7 @@ import "./guard-journeys.js";
 import "./timed-journeys.js";
 import "./settings-journeys.js";
 import "./site-journeys.js";
+import "./overview-journeys.js";
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

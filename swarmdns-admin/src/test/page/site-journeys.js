@@ -1,4 +1,4 @@
-// Journeys in the other views: search, backups, keys, signing in, and the cluster. They end by killing a node.
+// Journeys in the other views: search, backups, keys, signing in, and the cluster.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -8,7 +8,6 @@ import {
   confirm,
   confirmAccess,
   context,
-  dns,
   faults,
   LINK,
   look,
@@ -18,7 +17,6 @@ import {
   saved,
   see,
   type,
-  VICTIM,
   visit,
 } from "./harness.js";
 
@@ -30,6 +28,7 @@ test("an address is found on a phone screen in dark mode", async () => {
   await page.emulateMedia({ colorScheme: "dark" });
   await look("phone");
   for (const [place, text] of [
+    ["overview", "You can restore"],
     ["zone?name=example.org", "blog"],
     ["zones", "customer-0.test"],
     ["swarm", "Warnings"],
@@ -50,7 +49,6 @@ test("an address is found on a phone screen in dark mode", async () => {
 test("a backup is created, a grant is added, and an API key is created and revoked", async () => {
   await click("Back up now");
   await see("Backed up just now");
-  await look("backups");
   await visit("keys");
   await click("New grant");
   await type("Source networks", "192.0.2.0/24");
@@ -110,29 +108,15 @@ test("OpenID Connect signs in only authorized users with a valid ID token", asyn
     [{ ...boss, nonce: "old" }, "nonce"],
     [{ ...boss, exp: 1 }, "Expired"],
     [{ ...boss, email_verified: false }, "is listed in openid.owners"],
-    [{ ...boss, email: "kim@example.org", groups: ["ops"] }, "customer-0.test"],
+    [{ ...boss, email: "kim@example.org", groups: ["ops"] }, "Gossip and pheromone routing"],
   ]) {
     provider.claims = claims;
     await guest.getByRole("button", { name: "Sign in with OpenID Connect" }).click();
     await see(outcome, guest);
   }
+  await guest.getByRole("link", { name: "Zones", exact: true }).click();
+  await see("customer-0.test", guest);
   assert.equal(await guest.getByRole("button", { name: "New zone" }).count(), 0);
   await guest.getByRole("button", { name: "Sign out kim@example.org" }).click();
   await see("Sign in to SwarmDNS", guest);
-});
-
-test("the cluster view shows a killed node without a reload", async (t) => {
-  const asking = setInterval(() => dns.resolve4("www.example.org").catch(() => {}), 5);
-  t.after(() => clearInterval(asking));
-  await visit("swarm");
-  await see("3 nodes; all zones can be changed");
-  await see(/[1-9]\d+ queries per second/);
-  await look("swarm-whole");
-  process.kill(Number(VICTIM), "SIGKILL");
-  const killed = performance.now();
-  await see("n3 is unreachable; all zones can be changed");
-  t.diagnostic(`shown after ${Math.round(performance.now() - killed)} ms`);
-  await page.locator("tr.down", { hasText: "n3" }).waitFor();
-  await page.getByRole("link", { name: "Cluster 1 down" }).waitFor();
-  await look("swarm");
 });

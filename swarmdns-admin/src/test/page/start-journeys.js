@@ -20,8 +20,9 @@ test("the first zone is created in the browser, and all tabs sign in and out tog
   const first = await openTab(profile, NODE);
   await first.getByLabel("API key").fill(KEY);
   await press(first, "Sign in");
-  await see("There are no zones yet", first);
-  const second = await openTab(profile, NODE);
+  await see("Backups are not set up, so nothing can be restored", first);
+  const second = await openTab(profile, `${NODE}/#/zones`);
+  await see("There are no zones yet", second);
   await press(second, "New zone");
   // The conversion of the name is delayed until the reply for the name servers has arrived.
   const isNameOnly = (request) => request.postData()?.includes('"name_servers":[]');
@@ -56,7 +57,7 @@ test("a link signs the user in, and the first view loads less than 200 kB", asyn
   });
   await api("POST", "zones", { name: "branch.example.", kind: "Slave", masters: ["127.0.0.1:1"] });
   await page.goto(LINK);
-  await see("branch.example");
+  await see("Gossip and pheromone routing");
   const [millis, bytes] = await page.evaluate(() => [
     performance.now(),
     performance.getEntries().reduce((sum, each) => sum + (each.transferSize ?? 0), 0),
@@ -64,6 +65,8 @@ test("a link signs the user in, and the first view loads less than 200 kB", asyn
   t.diagnostic(`first view, including sign-in: ${bytes} bytes, ${Math.round(millis)} ms`);
   assert.ok(bytes < 200_000);
   assert.ok(!page.url().includes("swk"));
+  await visit("zones");
+  await see("branch.example");
   await look("zones");
   await click("Next 100");
   await see("customer-99.test");
@@ -101,6 +104,12 @@ test("an invited colleague sees only the chosen zones and the banner, until revo
   const profile = await browser.newContext();
   const kim = await openTab(profile, link);
   await press(kim, "Accept invitation");
+  await see("in 24 hours", kim);
+  await see("changed by", kim);
+  assert.deepEqual([...new Set(await kim.locator("main a").allTextContents())], ["shop.example"]);
+  assert.equal(await kim.locator(".map").count(), 0);
+  await look("overview-limited", kim);
+  await kim.getByRole("link", { name: "Zones" }).click();
   await see("Live", kim);
   assert.deepEqual(await kim.locator("tbody a").allTextContents(), ["shop.example"]);
 
@@ -112,6 +121,7 @@ test("an invited colleague sees only the chosen zones and the banner, until revo
   await tab.route("**/events", (route) => route.fulfill({ body: `event: obstacle\ndata: ${data}\n\n` }));
   await tab.getByRole("link", { name: "Keep the current session" }).click();
   await see("Zones cannot be changed. Contact an operator.", tab);
+  await tab.getByRole("link", { name: "Zones" }).click();
   await see("Read-only", tab);
   await look("banner", tab);
 

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { api, click, commit, confirm, dns, look, page, replace, see, type, visit, ZONE } from "./harness.js";
+import { api, click, commit, confirm, dns, look, page, replace, see, showTab, type, visit, ZONE } from "./harness.js";
 
 const row = (text) => page.locator(".records tbody tr", { hasText: text });
 
@@ -77,12 +77,14 @@ test("records are edited by keyboard, and no change is served before the commit"
 
 test("undoing a change keeps later changes", async () => {
   await replace("example.org", "later.example.org.", "A", "192.0.2.5");
+  await showTab("History");
   await see("later A");
   await click("Undo serial 2026122003");
   await see("2 records added, 2 records removed");
   await look("undo");
   await confirm("Commit");
   await see("undoes 2026122003");
+  await showTab("Records");
   assert.deepEqual(await dns.resolve4("www.example.org"), ["192.0.2.80"]);
   assert.deepEqual(await dns.resolve4("later.example.org"), ["192.0.2.5"]);
 });
@@ -239,6 +241,7 @@ test("sorting and filtering cover the whole zone, not one page", async () => {
 test("a zone is signed, and its DS record is copied", async () => {
   const size = page.locator(".facts span").first();
   const unsigned = await size.textContent();
+  await showTab("DNSSEC");
   await click(/^Sign$/);
   await confirm("Sign");
   const copied = [];
@@ -269,11 +272,13 @@ test("markup and formulas in a zone are shown as text, even after deleting and u
   });
   await visit("zones?q=onerror");
   await page.getByRole("link", { name: "<b>." }).click();
+  await showTab("History");
   await click("Show serial");
   await see(`TXT: ${markup}`);
   await look("markup");
   assert.equal(await page.locator(":is(main, dialog) :is(img, script, svg, b)").count(), 0);
   await confirm("Close");
+  await showTab("More");
   await click("Delete zone");
   await confirm("Delete zone");
   await click("Deleted");

@@ -5,6 +5,11 @@
 /**
  * @typedef {object} Zone
  * @property {string} origin the zone's ID, which includes its view
+ * @property {number} serial
+ * @property {number} records
+ * @property {boolean} awaited whether a secondary zone waits for its first transfer
+ * @property {string} changed_millis
+ * @property {string} changed_by
  * @property {boolean} private
  * @property {boolean} overlay
  * @property {boolean} is_signed
@@ -20,6 +25,28 @@
  * @typedef {{ network: string, key: string, negated: boolean }} ViewMatch
  * @typedef {{ name: string, clients: ViewMatch[], local_addresses: ViewMatch[], no_inherit: boolean,
  *   references: string[] }} View
+ */
+
+/**
+ * @typedef {{ code: string, severity: string, subject: string, since_millis: string, title: string, message: string,
+ *   remedy: string, nodes: string[], zone: string, manual: string }} Problem
+ * @typedef {{ node: string, connected: boolean, ejected: boolean, expected_micros: number, failure_rate: number,
+ *   answers: string }} Trail
+ * @typedef {{ name: string, region: string, version: string, phase: string, swarm_host: string, web_url: string,
+ *   troubles: unknown[] }} NodeMetadata
+ * @typedef {{ metadata: NodeMetadata, liveness: string, role: string, vote: string, applied_index: string,
+ *   digest_differs: boolean, draining: boolean, never_heard: boolean, last_heard_millis_ago: string }} NodeStatus
+ * @typedef {{ asked_node: string, time_millis: string, committed_index: string, queries: string, zones: string,
+ *   records: string, nodes: NodeStatus[], trails: Trail[], problems: Problem[] }} Status
+ */
+
+/**
+ * @typedef {{ what: string, node: string, why: string }} Unsaved
+ * @typedef {{ time_millis: string, bytes: string, nodes: string[], regions: number, asked: number,
+ *   unsaved: Unsaved[] }} Saved
+ * @typedef {{ group: number, saved?: Saved, journal?: { time_millis: string }, unsaved?: Unsaved }} SavedGroup
+ * @typedef {{ recipients: any[], groups: SavedGroup[], files: { node: string, saved: Saved }[], asked: number,
+ *   drill?: import("./backup-periods.js").Drill }} Backups
  */
 
 export {};

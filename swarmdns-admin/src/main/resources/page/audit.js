@@ -6,7 +6,8 @@ import { button, field, form, h, heading, put, table, zoneName } from "./dom.js"
 /** @import { Context, Values } from "./controls.js" */
 
 /**
- * @typedef {{ origin: string, serial: number, rrsets_changed: number, created: boolean, deleted: boolean }} ZoneChange
+ * @typedef {{ origin: string, serial: number, serial_before: number, rrsets_changed: number, created: boolean,
+ *   deleted: boolean }} ZoneChange
  * @typedef {{ time_millis: string, author: string, node: string, comment: string, zones: ZoneChange[],
  *   settings: string[] }} Entry
  */
@@ -25,8 +26,12 @@ const TIME = new Intl.DateTimeFormat("en-GB", { dateStyle: "medium", timeStyle: 
 function zoneChange(zone) {
   if (zone.deleted) return [zoneName(zone), " deleted"];
   const verb = (zone.created && "created") || (zone.rrsets_changed > 0 ? "edited" : "replaced");
-  const link = h("a.link", { href: `#/zone${query({ name: zone.origin })}` }, zoneName(zone));
-  return [link, ` ${verb}, serial ${zone.serial}`];
+  const link = (/** @type {object} */ place, /** @type {unknown} */ text) =>
+    h("a.link", { href: `#/zone${query({ name: zone.origin, ...place })}` }, text);
+  // Only an edit with a new serial has a diff in the history.
+  const hasDiff = verb === "edited" && zone.serial !== zone.serial_before;
+  const change = link({ tab: "history", serial: hasDiff ? zone.serial : undefined }, `serial ${zone.serial}`);
+  return [link({}, zoneName(zone)), ` ${verb}, `, change];
 }
 
 /** @param {Entry} entry */

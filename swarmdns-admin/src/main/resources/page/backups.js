@@ -1,102 +1,202 @@
-// The backup view: the latest backups, their recipients, and the result of the last restore drill.
+// The backup view: the restorable moments, the vaults, the latest backups, the last drill and the recipients.
 
-import { events, get, isOwner, send } from "./api.js";
+import { get, isOwner, send } from "./api.js";
+import { coverageOf, drillOutcome, groupName } from "./backup-periods.js";
 import { addRecipient, recipientSection } from "./backup-recipients.js";
-import { button, copyable, h, heading, news, panel, table, update } from "./dom.js";
-import { count, number, when } from "./words.js";
+import { BackupTimeline } from "./backup-timeline.js";
+import { followStatus } from "./cluster-state.js";
+import { button, copyable, dot, h, heading, news, panel, table, update } from "./dom.js";
+import { isFailure, problemDetails, problemId } from "./problems.js";
+import { count, number, sentence, when } from "./words.js";
 
-const row = (what, saved, journal) => [
-  what,
+/** @import { Backups, Problem, Saved, Status } from "./api-types.js" */
+/** @import { BackupHistory, Drill } from "./backup-periods.js" */
+/** @import { Context } from "./controls.js" */
+
+/**
+ * @param {string} contents
+ * @param {Saved | undefined} saved
+ * @param {{ time_millis: string }} [journal]
+ */
+const row = (contents, saved, journal) => [
+  contents,
   saved ? when(saved.time_millis) : "never",
   journal && when(journal.time_millis),
   saved && `${saved.nodes.toSorted().join(", ")} (${count(saved.regions, "region")})`,
-  saved && `${number(Math.ceil(saved.bytes / 1000))} kB`,
+  saved && `${number(Math.ceil(Number(saved.bytes) / 1000))} kB`,
 ];
 
-function verdict({ recipients, groups, asked }, failures) {
-  if (recipients.length === 0) return "Backups are not set up";
-  if (failures.length > 0) return "Some data is not backed up";
-  if (groups.some(({ saved }) => !saved || saved.asked < asked)) return "A backup is in progress";
-  const least = (part) => Math.min(...groups.map(({ saved }) => saved[part]));
-  return `Backed up ${when(least("time_millis"))}, with copies in ${count(least("regions"), "region")}`;
+/** @param {Backups} all */
+const unsavedOf = ({ groups, files }) =>
+  [...groups.flatMap(({ unsaved }) => unsaved ?? []), ...files.flatMap(({ saved }) => saved.unsaved)].map(
+    ({ what, node, why }) => `${what || "Zones"} on ${node}: ${why}`,
+  );
+
+/**
+ * @param {Backups} all
+ * @param {Problem[]} problems
+ */
+function verdict(all, problems) {
+  if (all.recipients.length === 0) return "Backups are not set up";
+  if (unsavedOf(all).length > 0) return "Some data is not backed up";
+  const failure = problems.find(isFailure);
+  if (failure) return failure.title;
+  const saved = all.groups.flatMap((group) => group.saved ?? []).filter(({ asked }) => asked >= all.asked);
+  if (saved.length < all.groups.length) return "A backup is in progress";
+  const time = Math.min(...saved.map(({ time_millis }) => Number(time_millis)));
+  return `Backed up ${when(time)}, with copies in ${count(Math.min(...saved.map(({ regions }) => regions)), "region")}`;
 }
 
-function drilled(drill) {
-  if (!drill)
+/**
+ * Lists every holder of backups, including those that the history lacks because they cannot be read.
+ * @param {Backups} all
+ * @param {BackupHistory} history
+ * @param {Status} status
+ */
+function vaultTable({ groups }, { backups, damaged }, { problems, nodes }) {
+  /** @type {Map<string, string>} */
+  const faults = new Map(damaged.flatMap(({ holders }) => holders.map((name) => [name, "Has a damaged backup"])));
+  for (const { code, subject, title, nodes: reporters } of problems) {
+    if (subject.startsWith("vault "))
+      faults.set(subject.slice("vault ".length), title.replace("An external vault ", ""));
+    else if (code === "vault") for (const name of reporters) faults.set(name, "Has incomplete backups");
+  }
+  const silent = nodes.filter(({ liveness, role }) => liveness === "SILENT" && role !== "WITNESS");
+  const expected = [
+    ...groups.flatMap(({ saved }) => saved?.nodes ?? []),
+    ...silent.map(({ metadata }) => metadata.name),
+  ];
+  const names = new Set([...faults.keys(), ...expected, ...backups.flatMap(({ holders }) => holders)]);
+  const rows = [...names].sort().map((name) => {
+    const held = backups.filter(({ holders, node }) => !node && holders.includes(name));
+    const isReadable = backups.some(({ holders }) => holders.includes(name));
+    const fault = faults.get(name) ?? (isReadable ? "" : "Cannot be read");
     return [
-      h("p", "No restore drill has been run yet. To test a restore with a recipient's private key, run:"),
-      copyable("swarmctl backup drill --key FILE"),
+      name,
+      nodes.some(({ metadata }) => metadata.name === name) ? "Node" : "Outside the cluster",
+      [dot(fault ? "wrong" : ""), fault ? sentence(fault) : "No fault found"],
+      held.length > 0 && count(held.length, "backup"),
     ];
-  // Version 0.1.0 stored a stack trace after the first line.
-  const outcome =
-    drill.failure.split("\n")[0] ||
-    (drill.differing.length > 0 ? "the restored data differs" : `${count(drill.zones, "zone")} restored`);
-  return h("p", `The last drill ran ${when(drill.time_millis)} on ${drill.node}: ${outcome}.`);
-}
-
-function details({ recipients, groups, files, drill }, failures, reload) {
-  if (recipients.length === 0)
-    return [
-      h("p", "Backups are encrypted. They start once an owner adds a recipient, who holds a key to decrypt them."),
-      isOwner() && button("Set up backups", () => addRecipient(reload), "main"),
-      isOwner() && [
-        h("p", "Alternatively, one command creates a key, makes the first backup and tests it:"),
-        copyable("swarmctl backup setup NAME"),
-      ],
-    ];
+  });
   return [
-    news(
-      failures.map(({ what, node, why }) => `${what || "Zones"} on ${node}: ${why}`),
-      "wrong",
-    ),
-    panel(
-      "Latest backups",
-      table(
-        ["Contents.name", "Backed up", "Last change in journal.wide", "Stored on", "Size.num.wide"],
-        [
-          ...groups.map(({ group, saved, journal }) =>
-            row(group === 0 ? "Zones and settings" : `Placement group ${group}`, saved, journal),
-          ),
-          ...files.map(({ node, saved }) => row(`Files of ${node}`, saved)),
-        ],
-        "stacked",
+    table(["Vault.name", "Kind.soft", "State", "Contents"], rows, "stacked"),
+    h("p.help.more", "Nodes verify their own copies weekly, and an outside vault after each backup and every hour."),
+    rows.every(([, kind]) => kind === "Node") && [
+      h(
+        "p",
+        "To survive the loss of all nodes, list a directory or an S3 bucket in the configuration file of every node:",
       ),
-    ),
-    recipientSection(recipients, reload),
-    panel(
-      "Copies outside the cluster",
-      h("p", "To also store backups in a directory or an S3 bucket, list it in the configuration file of every node:"),
       copyable("backup: {vaults: [/mnt/backups/dns]}"),
-    ),
-    panel("Restore drill", drilled(drill)),
+    ],
   ];
 }
 
-export async function backups({ signal }) {
-  const [title, action, body] = [heading(), h("div.push"), h("div")];
-  const load = async () => {
-    const all = await get("backups");
-    const failures = [
-      ...all.groups.map(({ unsaved }) => unsaved),
-      ...all.files.flatMap(({ saved }) => saved.unsaved),
-    ].filter(Boolean);
-    update(title, verdict(all, failures));
-    update(
-      action,
-      isOwner() && all.recipients.length > 0 && button("Back up now", () => send("POST", "backups").then(load), "main"),
-    );
-    update(body, details(all, failures, load));
-  };
-  await load();
-  // Each backup is recorded in the replicated log, so reload whenever the committed index changes.
-  let index;
-  events.addEventListener(
-    "swarm",
-    ({ detail: { status } }) => {
-      if (index !== status.committed_index) load();
-      index = status.committed_index;
-    },
-    { signal },
-  );
-  return [h("div.head", title, action), body];
+/** @param {Drill | undefined} drill */
+function lastDrill(drill) {
+  const outcome = drill && drillOutcome(drill);
+  return [
+    outcome
+      ? h(
+          "p",
+          dot(outcome.isPassed ? "" : "wrong"),
+          `The last drill ran ${when(drill.time_millis)} on ${drill.node}: ${outcome.text}.`,
+        )
+      : h("p", dot("waits"), "No restore drill has been run yet."),
+    h("p", "To test a restore with a recipient's private key, run:"),
+    copyable("swarmctl backup drill --key KEY_FILE"),
+  ];
 }
+
+/** @param {Backups} all */
+const latestTable = ({ groups, files }) =>
+  table(
+    ["Contents.name", "Backed up", "Last change in journal.wide", "Stored on", "Size.num.wide"],
+    [
+      ...groups.map(({ group, saved, journal }) => row(groupName(group), saved, journal)),
+      ...files.map(({ node, saved }) => row(`Files of ${node}`, saved)),
+    ],
+    "stacked",
+  );
+
+/** @param {() => Promise<void>} reload */
+const setUp = (reload) => [
+  h(
+    "p",
+    "QuantumBackup encrypts every backup. It starts once an owner adds a recipient, who holds a key to decrypt them.",
+  ),
+  isOwner() && [
+    button("Set up backups", () => addRecipient(reload), "main"),
+    h("p", "Alternatively, one command creates a key, makes the first backup and tests it:"),
+    copyable("swarmctl backup setup NAME"),
+  ],
+];
+
+/** @param {Context} context */
+export async function backups({ signal }) {
+  const [title, action, alerts, vaults, rest] = [heading(), h("div.push"), h("div"), h("div"), h("div.panel")];
+  const timeline = new BackupTimeline();
+  const moments = panel("Restorable moments", timeline.element);
+  const overview = h("div.panel", moments, panel("Vaults", vaults));
+  moments.hidden = true;
+  /** @type {Status} */
+  let status = await get("swarm");
+  let historyKey = "";
+
+  /** The history is read from every vault, so this happens only after a backup, a drill or a new problem. */
+  async function loadHistory(/** @type {Backups} */ all, /** @type {string} */ key) {
+    historyKey = key;
+    if (!vaults.firstChild) update(vaults, h("p.soft", "Reading the vaults…"));
+    try {
+      /** @type {BackupHistory} */
+      const history = await get("backup-history");
+      if (key !== historyKey) return;
+      const groups = coverageOf(history, Date.now());
+      moments.hidden = groups.length === 0;
+      if (groups.length > 0) timeline.show(groups, history.drills);
+      update(vaults, vaultTable(all, history, status));
+    } catch (error) {
+      historyKey = "";
+      update(vaults, h("p.problem", /** @type {Error} */ (error).message));
+    }
+  }
+
+  async function load() {
+    /** @type {Backups} */
+    const all = await get("backups");
+    const isSetUp = all.recipients.length > 0;
+    const problems = isSetUp ? status.problems.filter(({ manual }) => manual === "backup.md") : [];
+    const [failures, warnings] = [problems.filter(isFailure), problems.filter((each) => !isFailure(each))];
+    update(title, verdict(all, problems));
+    update(action, isOwner() && isSetUp && button("Back up now", () => send("POST", "backups").then(load), "main"));
+    update(
+      alerts,
+      news([...unsavedOf(all), ...failures.map(problemDetails)], "wrong"),
+      news(warnings.map(problemDetails)),
+    );
+    overview.hidden = !isSetUp;
+    update(
+      rest,
+      isSetUp
+        ? [
+            panel("Restore drill", lastDrill(all.drill)),
+            panel("Latest backups", latestTable(all)),
+            recipientSection(all.recipients, load),
+          ]
+        : setUp(load),
+    );
+    const key = JSON.stringify([all.groups.map(({ saved }) => saved), all.drill, problemKey(status)]);
+    if (isSetUp && key !== historyKey) loadHistory(all, key);
+  }
+
+  await load();
+  // Each backup is recorded in the replicated log, so reload whenever the committed index or a problem changes.
+  followStatus(status, signal, (next) => {
+    const differs = next.committed_index !== status.committed_index || problemKey(next) !== problemKey(status);
+    status = next;
+    if (differs) load().catch((error) => update(alerts, h("p.problem", error.message)));
+  });
+  return [h("div.head", title, action, h("div.facts", "QuantumBackup")), alerts, overview, rest];
+}
+
+/** @param {Status} status */
+const problemKey = ({ problems }) => problems.map(problemId).join();

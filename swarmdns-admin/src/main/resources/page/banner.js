@@ -3,10 +3,11 @@
 
 import { events } from "./api.js";
 import { h, update } from "./dom.js";
+import { otherPages } from "./other-nodes.js";
 
 const LOST = {
   problem: "This node is not responding",
-  advice: "The page may be out of date. It retries every 2 s; you can also open it on another node.",
+  advice: "The page may be out of date. It retries every 2 s, and keeps your uncommitted changes.",
   isUnknown: true,
 };
 
@@ -16,7 +17,10 @@ const ENDED = {
   isUnknown: true,
 };
 
-/** The current reason why changes are impossible; empty if there is none. A change dispatches "availability". */
+/**
+ * The current reason why changes are impossible; empty if there is none. A change dispatches "availability".
+ * @type {{ problem?: string, advice?: string, groups?: number[], isUnknown?: boolean }}
+ */
 export let obstacle = {};
 
 /** Returns whether the zones of a placement group cannot be changed at the moment. */
@@ -26,7 +30,18 @@ export const isBlocked = (group) =>
 function show(next) {
   if (JSON.stringify(next) === JSON.stringify(obstacle)) return;
   obstacle = next;
-  update(document.querySelector(".banner"), next.problem && h("p", h("b", `${next.problem}.`), " ", next.advice));
+  const links = next === LOST ? [...otherPages()].map(([name, href]) => h("a", { href, target: "_blank" }, name)) : [];
+  update(
+    document.querySelector(".banner"),
+    next.problem &&
+      h(
+        "p",
+        h("b", `${next.problem}.`),
+        " ",
+        next.advice,
+        links.length > 0 && [" Open the page on another node:", links],
+      ),
+  );
   events.dispatchEvent(new Event("availability"));
 }
 

@@ -1,7 +1,7 @@
 // A stacked chart of query rates over time, with the zone's changes on its time axis.
 
 import { h, put, svg, table } from "./dom.js";
-import { count, number, rate } from "./words.js";
+import { count, moment, number, rate } from "./words.js";
 
 const HEIGHT = 260;
 const MARGIN = { top: 24, right: 8, bottom: 38, left: 44 };
@@ -23,8 +23,6 @@ const LAYERS = [
 const sum = (numbers) => numbers.reduce((total, each) => total + each, 0);
 const byLayer = (counts) => LAYERS.map(({ responses }) => sum(responses.map((name) => Number(counts[name]))));
 const format = (millis, options) => new Date(Number(millis)).toLocaleString("en-GB", options);
-
-export const moment = (millis) => format(millis, { dateStyle: "medium", timeStyle: "short" });
 
 /** Divides the period into at most `max` columns of whole intervals. Rates are per minute. */
 function columnsOf(traffic, max) {

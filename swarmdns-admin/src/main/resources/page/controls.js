@@ -1,11 +1,11 @@
 // The parts that all views of settings share: sections, confirmations, and dialogs that show a reply's warnings.
 
-import { button, dialog, h, news, STAY_OPEN } from "./dom.js";
+import { button, dialog, h, news, STAY_OPEN, update } from "./dom.js";
 
 /**
  * @typedef {() => Promise<unknown>} Redraw
  * @typedef {Record<string, string>} Values
- * @typedef {{ parameters: Values, again: Redraw }} Context
+ * @typedef {{ parameters: Values, again: Redraw, signal: AbortSignal }} Context
  * @typedef {{ advice?: string, warnings?: (string | { message: string, advice: string })[] }} Reply
  */
 
@@ -36,6 +36,21 @@ export const removeButton = (verb, subject, action) => button(verb, action, "bar
  */
 export function ignoreMissing(error) {
   if (error.status !== 404) throw error;
+}
+
+/**
+ * Fills an element now, and again after each pause while the tab is visible. An error takes the place of the content.
+ * @param {AbortSignal} signal
+ * @param {number} pauseMillis
+ * @param {Element} element
+ * @param {() => Promise<unknown>} load
+ */
+export async function repeat(signal, pauseMillis, element, load) {
+  while (!signal.aborted) {
+    const failure = (/** @type {Error} */ error) => h("p.problem", error.message);
+    if (!document.hidden || !element.firstChild) update(element, await load().catch(failure));
+    await new Promise((resolve) => setTimeout(resolve, pauseMillis));
+  }
 }
 
 /** @param {Reply} reply */

@@ -1,7 +1,7 @@
 // Builds DOM elements from nodes and strings, never from HTML, so that zone data cannot inject markup.
 // @ts-nocheck
 
-import { bare, splitZone, unicodeName } from "./words.js";
+import { bare, localTimes, splitZone, unicodeName } from "./words.js";
 
 function fill(element, classes, parts) {
   element.classList.add(...classes.filter(Boolean));
@@ -175,7 +175,7 @@ export const news = (sentences, state = "") =>
   sentences.length > 0 &&
   h(
     `ul.news.${state}`,
-    sentences.map((each) => h("li", each)),
+    sentences.map((each) => h("li", typeof each === "string" ? localTimes(each) : each)),
   );
 
 export function copyable(text) {

@@ -1,11 +1,23 @@
-// The user's uncommitted changes to each zone. A draft is kept while the user visits other views.
+// The user's uncommitted changes to each zone. A draft is kept while the user visits other views, and in the
+// tab's storage across a reload, which may reach another node.
+// @ts-nocheck
 
-import { get, query, zonePath } from "./api.js";
+import { get, me, query, secret, zonePath } from "./api.js";
 
 const drafts = new Map();
 
+const storageKey = (origin) => `swarmdns-draft ${me.purpose === "SESSION" ? me.created_by : me.name} ${origin}`;
+
+/** Closing the tab loses its storage, so the browser asks first. */
 addEventListener("beforeunload", (event) => {
   if ([...drafts.values()].some((draft) => draft.changes.size > 0)) event.preventDefault();
+});
+
+addEventListener("pagehide", () => {
+  if (!secret()) return; // The user has signed out.
+  for (const [origin, draft] of drafts) {
+    if (draft.changes.size > 0) sessionStorage.setItem(storageKey(origin), JSON.stringify([...draft.changes.values()]));
+  }
 });
 
 const isSame = (a, b) => ["owner", "type", "ttl", "data", "disabled", "comment"].every((part) => a[part] === b[part]);
@@ -39,11 +51,17 @@ export class Draft {
   #added = 0;
 
   static of(origin) {
-    if (!drafts.has(origin)) drafts.set(origin, new Draft());
+    if (!drafts.has(origin)) {
+      const draft = new Draft();
+      for (const row of JSON.parse(sessionStorage.getItem(storageKey(origin))) ?? []) draft.changes.set(row.id, row);
+      drafts.set(origin, draft);
+    }
+    sessionStorage.removeItem(storageKey(origin));
     return drafts.get(origin);
   }
 
   newRow() {
+    while (this.changes.has(`new ${this.#added}`)) this.#added++;
     return { id: `new ${this.#added++}` };
   }
 

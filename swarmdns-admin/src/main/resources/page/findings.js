@@ -1,8 +1,8 @@
-// The problems that the zone check finds, as a panel and as hints beside the records.
+// The problems that the zone check finds, above the tabs of a zone and as hints beside the records.
 
 import { get, mayEdit, query, zonePath } from "./api.js";
-import { button, h, panel, put } from "./dom.js";
-import { count, relative, sentence } from "./words.js";
+import { button, h, put } from "./dom.js";
+import { count, problemText, relative, sentence } from "./words.js";
 
 /**
  * @typedef {{ severity: string, owner: string, type: string, data: string, message: string,
@@ -13,17 +13,17 @@ import { count, relative, sentence } from "./words.js";
 /** A check reads every record, so a larger zone or cluster is checked only on request. */
 export const CHECKED_RECORDS_MAX = 100_000;
 
-const LISTED_MAX = 5;
+const LISTED_MAX = 3;
 
 /** @param {Finding} finding */
 const hint = ({ severity, message, advice }) =>
-  h(severity === "ERROR" ? "div.hint.problem" : "div.hint", sentence(message), advice && `; ${advice}`);
+  h(severity === "ERROR" ? "div.hint.problem" : "div.hint", sentence(problemText({ message, advice })));
 
 /** @type {(a: { data?: string }, b: { data?: string }) => boolean} */
 export const isSameData = (a, b) => a.data?.toLowerCase() === b.data?.toLowerCase();
 
 export class Findings {
-  element = h("div.panel");
+  element = h("section.findings", { "aria-label": "Problems" });
   /** @type {Finding[]} */
   #all = [];
   #serial = -1;
@@ -85,20 +85,20 @@ export class Findings {
     const items = findings.map((each) =>
       h("div.finding", h("code", `${relative(each.owner, zone.origin)} ${each.type}`), hint(each)),
     );
+    this.element.classList.toggle("found", findings.length > 0);
     put(
       this.element,
-      panel(
-        "Problems",
+      h(
+        "div.title",
         h("p", summary),
-        items.slice(0, LISTED_MAX),
-        items.length > LISTED_MAX && h("details", h("summary", "Further findings"), items.slice(LISTED_MAX)),
-        button("Check now", () => this.#check(zone, {}), "bare"),
-        mayEdit() &&
-          h(
-            "div.panel",
-            button("Check with other servers", () => this.#check(zone, { external: true }), "bare"),
-          ),
+        h(
+          "span.push",
+          button("Check now", () => this.#check(zone, {}), "bare"),
+          mayEdit() && button("Check with other servers", () => this.#check(zone, { external: true }), "bare"),
+        ),
       ),
+      items.slice(0, LISTED_MAX),
+      items.length > LISTED_MAX && h("details", h("summary", "Further findings"), items.slice(LISTED_MAX)),
     );
     if (differs) this.#changed();
   }

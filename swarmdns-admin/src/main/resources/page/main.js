@@ -3,17 +3,18 @@
 import { events, get, listen, me, seesAll, send } from "./api.js";
 import "./banner.js";
 import { button, dialog, dot, h, heading, patiently, put, update } from "./dom.js";
+import { overview } from "./overview.js";
 import { invitation, resume, signIn } from "./sign-in.js";
-import { swarm } from "./swarm.js";
 import { announceSignIn, followOtherTabs, requestSignIn, signOutEverywhere } from "./tabs.js";
 import { unicodeName } from "./words.js";
 import { zones } from "./zones.js";
 
-/** Views load on demand, to keep the first view small. The cluster view collects load reports from the start. */
+/** Views load on demand, to keep the first view small. */
 const VIEWS = new Map(
   Object.entries({
+    overview,
     zones,
-    swarm,
+    swarm: async (context) => (await import("./swarm.js")).swarm(context),
     zone: async (context) => (await import("./zone.js")).zone(context),
     "zone-settings": async (context) => (await import("./zone-settings.js")).zoneSettings(context),
     traffic: async (context) => (await import("./traffic.js")).traffic(context),
@@ -27,6 +28,7 @@ const VIEWS = new Map(
 );
 const PARENT_TABS = { zone: "zones", "zone-settings": "zones", checklist: "swarm" };
 const TABS = {
+  overview: "Overview",
   zones: "Zones",
   traffic: "Traffic",
   views: "Views",
@@ -44,7 +46,7 @@ let shown = new AbortController();
 /** Renders the current view. A view receives its parameters, a signal that aborts on leaving, and a redraw function. */
 async function show() {
   const [path, search] = location.hash.slice(2).split("?");
-  const name = VIEWS.has(path) ? path : "zones";
+  const name = VIEWS.has(path) ? path : "overview";
   const parameters = Object.fromEntries(new URLSearchParams(search));
   shown.abort();
   shown = new AbortController();
@@ -60,7 +62,7 @@ async function show() {
   document.body.dataset.view = name;
   put(
     document.querySelector("nav"),
-    (seesAll() ? Object.keys(TABS) : ["zones", "steering"]).map((tab) =>
+    (seesAll() ? Object.keys(TABS) : ["overview", "zones", "steering"]).map((tab) =>
       h("a", { href: `#/${tab}`, "aria-current": tab === (PARENT_TABS[name] ?? name) && "page" }, [
         TABS[tab],
         tab === "swarm" && unreachable,
@@ -70,7 +72,7 @@ async function show() {
   document.title = `${TABS[name] ?? unicodeName(parameters.name ?? TABS[PARENT_TABS[name]])} · SwarmDNS`;
   if (document.activeElement !== find) {
     find.value = parameters.q ?? "";
-    (document.getElementById(focused) ?? main.querySelector("h1")).focus();
+    (document.getElementById(focused) ?? main.querySelector("[autofocus]") ?? main.querySelector("h1")).focus();
   }
 }
 

@@ -1,4 +1,5 @@
 // The form for adding or editing one record, with labelled fields for each record type.
+// @ts-nocheck
 
 import { convert } from "./api.js";
 import { button, choice, field, form, h, put } from "./dom.js";

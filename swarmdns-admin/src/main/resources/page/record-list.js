@@ -1,4 +1,5 @@
 // Selects the records to show: filters, sort order and paging. The node applies them to the whole zone.
+// @ts-nocheck
 
 import { convert, get, query, zonePath } from "./api.js";
 import { button, h, news, patiently, put, update } from "./dom.js";

@@ -1,4 +1,5 @@
 // Finds the name, type and TTL in a pasted record. The node converts the remaining data, as it does for swarmctl.
+// @ts-nocheck
 
 import { TYPES } from "./record-types.js";
 

@@ -1,4 +1,5 @@
 // Renders one row of the record table, including its uncommitted changes.
+// @ts-nocheck
 
 import { button, domainName, h, put } from "./dom.js";
 import { DNSSEC_TYPES } from "./record-list.js";

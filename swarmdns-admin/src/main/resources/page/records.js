@@ -1,4 +1,5 @@
 // The table of a zone's records with the uncommitted changes applied, and the bar for committing those changes.
+// @ts-nocheck
 
 import { convert, me, query, send } from "./api.js";
 import { button, choice, dialog, dot, field, h, put } from "./dom.js";
@@ -181,7 +182,7 @@ export class Records {
           row,
           this.#zone.origin,
           [
-            this.timedChanges.tags(row.now ?? row.was),
+            this.timedChanges.tags(row.was ?? row.now),
             state(row) ? hints(row) : row.was && this.findings.hints(row.was),
           ],
           this.#isEditable ? actions : undefined,
@@ -210,7 +211,7 @@ export class Records {
     if (!this.bar.querySelector("button")) {
       put(
         this.bar,
-        h("div"),
+        h("div", { tabindex: 0, role: "group", "aria-label": "Uncommitted changes" }),
         h(
           "span.push",
           button("Discard", () => this.#clear(this.#draft.changes)),

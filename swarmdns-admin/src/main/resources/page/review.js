@@ -82,7 +82,11 @@ export function modeFields() {
   );
 }
 
-/** Previews and then commits an import. A file is uploaded as raw bytes, because the node detects its encoding. */
+/**
+ * Previews and then commits an import. A file is uploaded as raw bytes, because the node detects its encoding.
+ * @param {string} origin
+ * @param {Record<string, any>} values
+ */
 export async function importText(origin, { file, text, mode, private: isPrivate }, done) {
   if (!file.name && !text.trim()) throw new Error("Choose a file, or paste its contents.");
   const body = file.name ? file : new Blob([text, "\n"]);

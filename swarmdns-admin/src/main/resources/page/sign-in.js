@@ -15,7 +15,7 @@ export async function resume() {
   const link = location.hash.match(/^#\/link\/(\w+)/)?.[1];
   const answer = new URLSearchParams(location.search);
   if (link) {
-    history.replaceState(null, "", "#/zones");
+    history.replaceState(null, "", "#/overview");
     await begin({ link }).catch((error) => {
       if (error.status !== 401) throw error;
       if (!secret()) throw new Error("This sign-in link was already used, or is more than ten minutes old.");

@@ -1,78 +1,190 @@
-// The cluster map. The data in the map is also available in tables.
+// The cluster map. The regions stand in two columns, and the query routes run between them. The Cluster view has the
+// same data in tables.
 
-import { svg, update } from "./dom.js";
-import { number } from "./words.js";
+import { dot, h, svg, update } from "./dom.js";
+import { count, number } from "./words.js";
 
-const WIDTH = 760;
-const ROW = 130;
+/** @import { ClusterNode, Route } from "./cluster-state.js" */
 
-/** Arranges the nodes in one column per region, or in a ring if there is only one region. */
-function layOut(nodes) {
-  const regions = [...Map.groupBy(nodes, ({ region }) => region)].sort(([a], [b]) => a.localeCompare(b));
-  const most = Math.max(...regions.map(([, some]) => some.length));
-  const height = Math.max(380, (regions.length === 1 ? most / 2 : most) * ROW + 70);
-  const width = (WIDTH - 20) / regions.length;
-  const places = new Map();
-  const lands = regions.map(([region, some], column) => {
-    const x = 10 + width * (column + 0.5);
-    some.forEach(({ name }, i) => {
-      const angle = (2 * Math.PI * i) / some.length;
-      const ring = [x + 250 * Math.sin(angle), height / 2 - (height / 2 - 85) * Math.cos(angle)];
-      const line = [
-        x,
-        30 +
-          ((height - 60) * (i + 0.5)) / some.length +
-          (some.length === 1 && regions.length > 2 ? 45 - 90 * (column % 2) : 0),
-      ];
-      places.set(name, regions.length === 1 && some.length > 1 ? ring : line);
-    });
-    return [
-      svg("rect.land", { x: x - width / 2 + 10, y: 40, width: width - 20, height: height - 60, rx: 18 }),
-      svg("text.region", { x, y: 28 }, region),
-    ];
-  });
-  return { height, lands, places };
+/** @typedef {{ x: number, y: number, inward: number }} Port */
+
+/** In a larger cluster, idle routes would hide the others, so they appear only for a selected node. */
+const FULL_MESH_NODES_MAX = 6;
+
+const WIDTH_STEPS = 4;
+
+/** Routes leave a node this far above its middle, and arrive this far below it. */
+const LANE_PIXELS = 7;
+
+const ARROW_PIXELS = 9;
+
+/**
+ * Distributes the regions to the two columns. A region is divided only if it has most of the nodes.
+ * @param {ClusterNode[]} nodes
+ */
+function columnsOf(nodes) {
+  const half = Math.ceil(nodes.length / 2);
+  const regions = [...Map.groupBy(nodes, ({ region }) => region).values()]
+    .flatMap((all) => (all.length > Math.ceil(nodes.length * 0.6) ? [all.slice(0, half), all.slice(half)] : [all]))
+    .sort((a, b) => b.length - a.length || a[0].region.localeCompare(b[0].region));
+  /** @type {ClusterNode[][][]} */
+  const columns = [[], []];
+  for (const region of regions) columns[Number(columns[1].flat().length < columns[0].flat().length)].push(region);
+  return columns;
 }
 
-/** Draws a query route. Its width and speed are rounded, so that small changes do not restart the animation. */
-function trail({ from, node, expected_micros, isUsed }, places, best) {
-  const [[x1, y1], [x2, y2]] = [places.get(from), places.get(node)];
-  const path = `M${x1} ${y1}Q${(x1 + x2) / 2 + (y2 - y1) / 8} ${(y1 + y2) / 2 + (x1 - x2) / 8} ${x2} ${y2}`;
-  const dur = `${Math.max(1, Math.round(Math.log10(expected_micros + 1)) - 1)}s`;
+/**
+ * The sizes are rounded, so that small changes do not restart the animation.
+ * @param {Route} route
+ * @param {Port} start
+ * @param {Port} end
+ * @param {number} gap the distance between the columns
+ */
+function routeLine({ from, to, state, weight }, start, end, gap) {
+  const isInColumn = start.inward === end.inward;
+  const [y1, y2] = [start.y - LANE_PIXELS, end.y + LANE_PIXELS];
+  const reach = isInColumn ? Math.min(0.55 * gap, 0.75 * Math.abs(y2 - y1)) : 0.45 * gap;
+  const tail = end.x + end.inward * ARROW_PIXELS;
+  const d = `M${start.x} ${y1}C${start.x + start.inward * reach} ${y1} ${tail + end.inward * reach} ${y2} ${tail} ${y2}`;
+  const width = state === "broken" ? 1.5 : 1 + 1.5 * Math.round(WIDTH_STEPS * weight);
+  const head =
+    state === "broken"
+      ? `M${tail - 4} ${y2 - 4}l8 8m0 -8l-8 8`
+      : `M${tail} ${y2 - 6}L${end.x} ${y2}L${tail} ${y2 + 6}z`;
+  return svg(
+    `g.route.${state}`,
+    { "data-route": `${from} ${to}` },
+    svg("path.line", { d, "stroke-width": width }),
+    state === "busy" && svg("path.ants", { d, "stroke-width": Math.max(1.5, width - 3) }),
+    svg("path.tip", { d: head }),
+  );
+}
+
+/**
+ * @param {Route["state"]} state
+ * @param {string} text
+ */
+function legendEntry(state, text) {
+  const route = { from: "", to: "", state, fault: "", weight: 0.75, delayMillis: 0, rate: 0 };
+  const line = routeLine(route, { x: 1, y: 7 + LANE_PIXELS, inward: 1 }, { x: 44, y: 7 - LANE_PIXELS, inward: -1 }, 0);
+  line.removeAttribute("data-route");
+  return h("li", svg("svg", { width: 44, height: 14, "aria-hidden": "true" }, line), text);
+}
+
+/** @param {ClusterNode} node */
+function nodeText({ name, shape, state, gossip, role, address, lag, rate }) {
+  const facts = [gossip, lag !== undefined && `lag ${number(lag)}`, shape && state];
   return [
-    svg("path.trail", { d: path, "stroke-width": 1 + 2 * Math.round((3 * best) / (expected_micros || 1)) }),
-    isUsed && svg("circle.ant", { r: 4 }, svg("animateMotion", { path, dur, repeatCount: "indefinite" })),
+    h("span.first", dot(shape), h("b", name), rate !== undefined && h("span.load", `${number(rate)}/s`)),
+    h("span.detail", `${address}, ${role}`),
+    h(`span.detail.${shape}`, facts.filter(Boolean).join(", ")),
   ];
 }
 
-export const emptyMap = () =>
-  svg(
-    "svg.map",
-    { role: "img", "aria-label": "Map of nodes by region and their query routes. The tables show the same data." },
-    svg("g"),
-    svg("g"),
-    svg("g"),
+export class ClusterMap {
+  #columns = [h("div.column"), h("div.column")];
+  #lines = svg("svg.routes", { role: "img" });
+  #area = h("div.map-area", this.#columns, this.#lines);
+  #note = h("p.help");
+  element = h(
+    "div.map",
+    this.#area,
+    h(
+      "ul.legend",
+      legendEntry("busy", "relaying queries"),
+      legendEntry("idle", "idle"),
+      legendEntry("broken", "broken"),
+    ),
+    this.#note,
   );
 
-export function drawMap(map, nodes, trails) {
-  const { height, lands, places } = layOut(nodes);
-  const best = Math.min(...trails.map(({ expected_micros }) => expected_micros));
-  map.setAttribute("viewBox", `0 0 ${WIDTH} ${height}`);
-  update(map.children[0], lands);
-  update(
-    map.children[1],
-    trails.filter(({ from, node }) => places.has(from) && places.has(node)).map((each) => trail(each, places, best)),
-  );
-  update(
-    map.children[2],
-    nodes.map(({ name, state, doing, role, rate }) => {
-      const [x, y] = places.get(name);
-      return [
-        svg(`circle.node.${state}`, { cx: x, cy: y, r: 34 }),
-        svg("text", { x, y }, name),
-        svg("text.small.wide", { x, y: y + 17 }, rate !== undefined && `${number(rate)}/s`),
-        svg(`text.small.${state}`, { x, y: y < height / 2 - 40 ? y - 42 : y + 54 }, state ? doing : role),
-      ];
-    }),
-  );
+  /** @type {Map<string, HTMLElement>} The buttons are kept, so that an update does not take the focus from them. */
+  #buttons = new Map();
+  /** @type {Route[]} */
+  #routes = [];
+  #layout = "";
+  #selected = "";
+
+  constructor() {
+    new ResizeObserver(() => this.#drawRoutes()).observe(this.#area);
+  }
+
+  /**
+   * @param {ClusterNode[]} nodes
+   * @param {Route[]} routes
+   */
+  show(nodes, routes) {
+    const layout = JSON.stringify(nodes.map(({ name, region }) => [name, region]));
+    if (layout !== this.#layout) this.#arrange(nodes);
+    this.#layout = layout;
+    this.#routes = routes;
+    for (const node of nodes) {
+      this.#buttons.get(node.name)?.classList.toggle("down", node.isSilent);
+      update(this.#buttons.get(node.name), nodeText(node));
+    }
+    this.#drawRoutes();
+  }
+
+  /** @param {ClusterNode[]} nodes */
+  #arrange(nodes) {
+    this.#selected = "";
+    this.#buttons = new Map(
+      nodes.map(({ name }) => [
+        name,
+        h("button.node", { type: "button", "aria-pressed": "false", onclick: () => this.#select(name) }),
+      ]),
+    );
+    const region = (/** @type {ClusterNode[]} */ members) =>
+      h(
+        "div.region",
+        h("span.label", members[0].region),
+        members.map(({ name }) => this.#buttons.get(name)),
+      );
+    for (const [i, regions] of columnsOf(nodes).entries()) this.#columns[i].replaceChildren(...regions.map(region));
+    const isLarge = nodes.length > FULL_MESH_NODES_MAX;
+    this.element.classList.toggle("large", isLarge);
+    this.element.classList.toggle("single", nodes.length === 1);
+    const selection = isLarge ? "Select a node to see its idle routes too." : "Select a node to see only its routes.";
+    update(
+      this.#note,
+      nodes.length === 1
+        ? "A single node has no peers to gossip with, or to relay queries to."
+        : `A node relays queries for zones that it does not hold. A wider route has a higher pheromone weight, and attracts more of them. ${selection}`,
+    );
+  }
+
+  /** @param {string} name */
+  #select(name) {
+    this.#selected = name === this.#selected ? "" : name;
+    for (const [each, button] of this.#buttons) button.ariaPressed = String(each === this.#selected);
+    this.#drawRoutes();
+  }
+
+  /** @param {Route} route */
+  #isShown({ from, to, state }) {
+    if (this.#selected) return from === this.#selected || (to === this.#selected && state !== "idle");
+    return state !== "idle" || this.#buttons.size <= FULL_MESH_NODES_MAX;
+  }
+
+  #drawRoutes() {
+    const area = this.#area.getBoundingClientRect();
+    const [left, right] = this.#columns.map((column) => column.getBoundingClientRect());
+    /** @returns {Port} */
+    const port = (/** @type {string} */ name) => {
+      const button = /** @type {HTMLElement} */ (this.#buttons.get(name));
+      const box = button.getBoundingClientRect();
+      const inward = this.#columns[0].contains(button) ? 1 : -1;
+      const x = (inward > 0 ? box.right : box.left) - area.left;
+      return { x: Math.round(x), y: Math.round(box.top + box.height / 2 - area.top), inward };
+    };
+    const byState = (/** @type {string} */ wanted) => this.#routes.filter(({ state }) => state === wanted);
+    const [idle, busy, broken] = ["idle", "busy", "broken"].map(byState);
+    this.#lines.ariaLabel = `${count(this.#routes.length, "route")}: ${busy.length} relaying queries, ${broken.length} broken`;
+    update(
+      this.#lines,
+      [...idle, ...broken, ...busy]
+        .filter((route) => this.#isShown(route))
+        .map((route) => routeLine(route, port(route.from), port(route.to), right.left - left.right)),
+    );
+  }
 }

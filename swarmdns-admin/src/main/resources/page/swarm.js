@@ -1,64 +1,47 @@
-// The cluster view: whether zones can be changed, the state and load of each node, and warnings.
+// The cluster view: whether zones can be changed, the problems, the map, and the state of each node and route.
 
-import { events, get } from "./api.js";
+import { get } from "./api.js";
 import { obstacle } from "./banner.js";
+import { followStatus, nodesOf, routesOf, totalRate } from "./cluster-state.js";
+import { repeat } from "./controls.js";
 import { button, copyable, dialog, dot, h, heading, news, panel, table, update } from "./dom.js";
-import { drawMap, emptyMap } from "./swarm-map.js";
-import { count, number, sentence, when } from "./words.js";
+import { otherPages } from "./other-nodes.js";
+import { isFailure, problemDetails } from "./problems.js";
+import { ClusterMap } from "./swarm-map.js";
+import { count, number, sentence } from "./words.js";
 
-/** The last two status reports of each node. Collected in every view. */
-let heard = new Map();
+/** @import { Status } from "./api-types.js" */
+/** @import { ClusterNode, Route } from "./cluster-state.js" */
+/** @import { Context } from "./controls.js" */
 
-events.addEventListener("swarm", ({ detail: { status, others } }) => {
-  heard = new Map(
-    [...others, status].map((now) => {
-      const known = heard.get(now.asked_node);
-      return [now.asked_node, known?.now.time_millis === now.time_millis ? known : { now, before: known?.now }];
-    }),
-  );
-});
+const ROUTES_LISTED_MAX = 30;
+const ROUTE_ORDER = ["broken", "busy", "idle"];
+const SECONDARIES_REFRESH_MILLIS = 10_000;
 
-function rateOf(name) {
-  const { now, before } = heard.get(name) ?? {};
-  return before && Math.max(0, (1000 * (now.queries - before.queries)) / (now.time_millis - before.time_millis));
-}
-
-function standing(node, status) {
-  const lag = status.committed_index - node.applied_index;
-  if (node.liveness === "SILENT") return ["wrong", "unreachable"];
-  if (obstacle.isUnknown) return ["waits", "unknown"];
-  if (node.digest_differs) return ["wrong", "zone data differs"];
-  if (node.metadata.phase !== "READY")
-    return ["waits", node.draining || node.metadata.phase === "DRAINING" ? "draining" : "catching up"];
-  if (lag > 10) return ["waits", `${count(lag, "change")} behind`];
-  return node.metadata.troubles.length === 0 ? ["", "healthy"] : ["waits", "has warnings"];
-}
-
-function nodesOf(status) {
-  return status.nodes.map((node) => {
-    const { name, region, version } = node.metadata;
-    const [state, doing] = standing(node, status);
-    const vote = { LEADER: "leader", VOTER: "voter" }[node.vote] ?? "non-voting";
-    const role = node.role === "PRIMARY" ? vote : `${node.role.toLowerCase()}, ${vote}`;
-    const isSilent = node.liveness === "SILENT";
-    const seen =
-      isSilent &&
-      !node.never_heard &&
-      node.last_heard_millis_ago > 60_000 &&
-      `last seen ${when(Date.now() - node.last_heard_millis_ago)}`;
-    return { name, region: region || "unknown", version, state, doing, role, seen, isSilent, rate: rateOf(name) };
-  });
-}
-
+/** @param {ClusterNode[]} nodes */
 function nodeTable(nodes) {
+  const pages = otherPages();
   const list = table(
-    ["Node.name", "State.state", "Role", "Region.wide", "Version.wide.soft", "Queries/s.num"],
+    [
+      "Node.name",
+      "State.state",
+      "Role",
+      "Region.wide",
+      "Address.wide",
+      "Version.wide.soft",
+      "Lag.num.wide",
+      "Queries/s.num",
+    ],
     nodes.map((node) => [
-      node.name,
-      [dot(node.state), sentence(node.doing), node.seen && h("span.soft.wide", `, ${node.seen}`)],
+      pages.has(node.name)
+        ? h("a", { href: pages.get(node.name), title: "Open this node's page" }, node.name)
+        : node.name,
+      [dot(node.shape), sentence(node.state), node.seen && h("span.soft.wide", `, ${node.seen}`)],
       sentence(node.role),
       node.region,
+      node.address,
       node.version,
+      node.lag !== undefined && number(node.lag),
       node.rate !== undefined && number(node.rate),
     ]),
   );
@@ -66,38 +49,39 @@ function nodeTable(nodes) {
   return list;
 }
 
-/** Puts the remedy, the nodes and the start time of a problem on lines of their own. */
-function describe({ message, remedy, nodes, since_millis }) {
-  const source = nodes.length > 0 ? ` on ${nodes.join(", ")}` : "";
+/** @param {Route[]} routes */
+function routeTable(routes) {
+  if (routes.length === 0) return h("p.soft", "None.");
+  const sorted = routes.toSorted((a, b) => ROUTE_ORDER.indexOf(a.state) - ROUTE_ORDER.indexOf(b.state));
+  const rows = sorted
+    .slice(0, ROUTES_LISTED_MAX)
+    .map(({ from, to, state, fault, weight, delayMillis, rate }) => [
+      `${from} → ${to}`,
+      fault ? [dot("wrong"), `Broken: ${fault}`] : state === "busy" ? `${number(rate)}/s` : "Idle",
+      !fault && `${number(100 * weight)} %`,
+      !fault && `${delayMillis.toFixed(1)} ms`,
+    ]);
   return [
-    sentence(message),
-    remedy && h("p.help", sentence(remedy)),
-    h("p.help", `First reported ${when(Number(since_millis))}${source}`),
+    table(["Route.state", "Relaying", "Weight.num", "Delay.num"], rows),
+    h(
+      "p.help.more",
+      "The weight is the reciprocal of the expected delay, relative to the node's best route. ",
+      sorted.length > rows.length && `${count(sorted.length - rows.length, "further route")} are not listed.`,
+    ),
   ];
 }
 
-function problems(status) {
-  const failures = status.problems.filter(({ severity }) => severity === "CRITICAL");
-  const warnings = status.problems.filter(({ severity }) => severity !== "CRITICAL");
+/** @param {Status} status */
+function problems({ problems: all }) {
+  const failures = all.filter(isFailure);
+  const warnings = all.filter((problem) => !isFailure(problem));
   return [
-    failures.length > 0 && panel("Failures", news(failures.map(describe), "wrong")),
-    panel("Warnings", news(warnings.map(describe)) || h("p.soft", "None.")),
+    failures.length > 0 && panel("Failures", news(failures.map(problemDetails), "wrong")),
+    panel("Warnings", news(warnings.map(problemDetails)) || h("p.soft", "None.")),
   ];
 }
 
-const trailsNow = () =>
-  [...heard]
-    .sort(([a], [b]) => a.localeCompare(b))
-    .flatMap(([from, { now, before }]) =>
-      now.trails
-        .filter(({ connected, ejected, node }) => connected && !ejected && heard.has(node))
-        .map((each) => ({
-          ...each,
-          from,
-          isUsed: Number(each.answers) > before?.trails.find(({ node }) => node === each.node)?.answers,
-        })),
-    );
-
+/** @param {Status} status */
 function verdict(status) {
   if (obstacle.isUnknown) return "The state of the cluster is unknown";
   const silent = status.nodes.filter(({ liveness }) => liveness === "SILENT").map(({ metadata }) => metadata.name);
@@ -109,8 +93,10 @@ function verdict(status) {
   return `${nodes}; ${obstacle.problem?.toLowerCase() ?? `${isSealed ? "only unsigned" : "all"} zones can be changed`}`;
 }
 
-async function followers() {
-  const rows = (await get("secondaries")).secondaries.map(({ setting, zones_behind, problem }) => [
+async function secondaryServers() {
+  /** @type {{ secondaries: { setting: { address: string }, zones_behind: number, problem: string }[] }} */
+  const { secondaries } = await get("secondaries");
+  const rows = secondaries.map(({ setting, zones_behind, problem }) => [
     [dot(zones_behind > 0 || problem ? "waits" : ""), setting.address],
     [zones_behind > 0 ? `${count(zones_behind, "zone")} behind` : "up to date", problem && `: ${problem}`],
   ]);
@@ -126,58 +112,37 @@ function addNode() {
   ]);
 }
 
-const routeTable = (trails) =>
-  table(
-    ["Route", "Relayed.num", "Delay.num"],
-    trails.map((each) => [
-      `${each.from} → ${each.node}`,
-      number(each.answers),
-      `${(each.expected_micros / 1000).toFixed(1)} ms`,
-    ]),
+/** @param {Context} context */
+export async function swarm({ parameters, signal }) {
+  const [title, facts, map] = [heading(), h("div.facts"), new ClusterMap()];
+  const [list, alerts, routeList, others] = [h("div"), h("div.panel"), h("div"), h("div.panel")];
+  const body = h(
+    "div",
+    alerts,
+    h("section.panel", h("div.title", h("h2", "Nodes"), button("Add a node", addNode)), list),
+    h("div.swarm", panel("Gossip and pheromone routing", map.element), h("div", panel("Routes", routeList), others)),
   );
-
-export async function swarm({ signal }) {
-  const [title, facts, map] = [heading(), h("div.facts"), emptyMap()];
-  const [list, alerts, routes, others] = [h("div"), h("div.panel"), h("div.panel"), h("div.panel")];
-  const nodePanel = h("section.panel", h("div.title", h("h2", "Nodes"), button("Add a node", addNode)), list);
-  const body = h("div", nodePanel, alerts, h("div.swarm", panel("Map", map), h("div", routes, others)));
   title.setAttribute("aria-live", "polite");
-  let status = await get("swarm");
-  const draw = () => {
-    const [nodes, trails] = [nodesOf(status), trailsNow()];
-    const rates = [...heard.keys()].map(rateOf).filter((rate) => rate !== undefined);
-    const total = Math.round(rates.reduce((sum, rate) => sum + rate, 0));
+  followStatus(await get("swarm"), signal, (status) => {
+    const nodes = nodesOf(status);
+    const [routes, rate] = [routesOf(nodes), totalRate(nodes)];
     update(title, verdict(status));
     update(
       facts,
-      rates.length > 0 && h("span", `${count(total, "query", "queries")} per second`),
+      rate !== undefined && h("span", `${count(rate, "query", "queries")} per second`),
       h("span", count(status.zones, "zone")),
       h("span", `as ${obstacle.isUnknown ? "last " : ""}seen by ${status.asked_node}`),
     );
     body.classList.toggle("outdated", Boolean(obstacle.isUnknown));
-    update(list, nodeTable(nodes));
     update(alerts, problems(status));
-    drawMap(map, nodes, trails);
-
-    update(routes, panel("Query routing between nodes", trails.length > 0 ? routeTable(trails) : h("p.soft", "None.")));
-  };
-  const ask = () =>
-    followers()
-      .catch((error) => h("p.problem", error.message))
-      .then((content) => update(others, content));
-  let seconds = 0;
-  draw();
-  ask();
-  events.addEventListener("availability", draw, { signal });
-  events.addEventListener(
-    "swarm",
-    ({ detail }) => {
-      status = detail.status;
-      draw();
-      if (++seconds % 10 === 0) ask();
-    },
-    { signal },
-  );
+    update(list, nodeTable(nodes));
+    update(routeList, routeTable(routes));
+    map.show(nodes, routes);
+  });
+  repeat(signal, SECONDARIES_REFRESH_MILLIS, others, secondaryServers);
+  for (const each of alerts.querySelectorAll(".remedy")) {
+    each.toggleAttribute("autofocus", each.dataset.problem === parameters.problem);
+  }
   const checklist = h("a.link.push", { href: "#/checklist" }, "Production checklist");
   return [h("div.head", title, checklist, facts), body];
 }

@@ -11,6 +11,7 @@ export const requestSignIn = () => channel.postMessage({ type: "request" });
 
 export function signOutEverywhere() {
   keep(null);
+  sessionStorage.clear();
   channel.postMessage({ type: "signed-out" });
   location.reload();
 }

@@ -4,7 +4,7 @@ import { convert, get, query, send, zonePath } from "./api.js";
 import { button, dialog, field, h, update } from "./dom.js";
 import { effectFields, overrides } from "./guards.js";
 import { difference } from "./review.js";
-import { relative, sentence, when } from "./words.js";
+import { localInput, moment, relative, sentence, when } from "./words.js";
 
 /**
  * @typedef {{ owner: string, type: string }} RRsetKey
@@ -21,8 +21,7 @@ const MINUTE_MILLIS = 60_000;
 const STATE_LABELS = { SCHEDULED: "scheduled", TEMPORARY: "temporary", SWITCHED: "TTL lowered", STOPPED: "stopped" };
 
 /** @param {Date} date */
-const localText = (date) =>
-  new Date(date.getTime() - date.getTimezoneOffset() * MINUTE_MILLIS).toISOString().slice(0, "yyyy-mm-ddThh:mm".length);
+const localText = (date) => localInput(date.getTime()).slice(0, "yyyy-mm-ddThh:mm".length);
 
 /**
  * Converts a local time. The browser would silently choose one of two possible times, or skip a missing hour.
@@ -53,9 +52,8 @@ async function timingOf({ at, period, lowered }) {
 function timetable({ timetable: entries }) {
   const row = (/** @type {TimetableEntry} */ { time_millis, text }) => {
     const date = new Date(Number(time_millis));
-    const local = date.toLocaleString("en-GB", { dateStyle: "medium", timeStyle: "short" });
     const utc = date.toISOString().slice(0, "yyyy-mm-ddThh:mm".length).replace("T", " ");
-    return h("li", h("b", local), " ", h("span.soft", `(${utc} UTC)`), ` ${text}`);
+    return h("li", h("b", moment(time_millis)), " ", h("span.soft", `(${utc} UTC)`), ` ${text}`);
   };
   return h("ul.timetable", { "aria-label": "Timetable" }, entries.map(row));
 }
@@ -109,10 +107,15 @@ export class TimedChanges {
     this.#changes = list?.changes ?? [];
   }
 
-  /** @param {RRsetKey} rrset */
-  tags({ owner, type }) {
+  /**
+   * Marks only the records that a change adds or removes, because it may share the RRset with permanent ones.
+   * @param {RRsetKey & { data: string }} record
+   */
+  tags({ owner, type, data }) {
+    const isAbout = (/** @type {string} */ line) =>
+      line.startsWith(`${owner} `, 1) && line.endsWith(` IN ${type} ${data}`);
     return this.#changes
-      .filter(({ rrsets }) => rrsets.some((each) => each.owner === owner && each.type === type))
+      .filter(({ lines }) => lines.some(isAbout))
       .slice(0, NAMED_MAX)
       .map(({ id, state }) => [" ", h("span.tag.tilde", `${STATE_LABELS[state]}: change ${id}`)]);
   }

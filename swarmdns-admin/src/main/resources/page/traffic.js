@@ -1,10 +1,11 @@
 // The traffic view, for the whole cluster or for one zone: a chart and the top lists.
 
-import { get, query, zonePath } from "./api.js";
-import { chart, moment } from "./chart.js";
-import { button, dialog, h, heading, news, panel, put, table, zoneName } from "./dom.js";
-import { difference } from "./review.js";
-import { bare, count, number, sentence, when } from "./words.js";
+import { get, query, seesAll, zonePath } from "./api.js";
+import { chart } from "./chart.js";
+import { button, h, heading, news, panel, put, table, zoneName } from "./dom.js";
+import { liveQueries } from "./live-queries.js";
+import { bare, count, moment, number, sentence, when } from "./words.js";
+import { showChange } from "./zone-panels.js";
 
 const PERIODS = { "1h": "Hour", "1d": "Day", "7d": "Week", "30d": "Month", "396d": "Year" };
 const ROWS_MAX = 8;
@@ -16,10 +17,7 @@ const queriedName = ({ name }) => h("code", { title: name }, bare(name));
 function missingName(entry) {
   const change = entry.deleted_by;
   if (!change) return queriedName(entry);
-  const show = async () => {
-    const [plan] = await get(`${zonePath(change.origin)}/diff?to_serial=${change.serial}`);
-    dialog(`Serial ${change.serial}`, difference(plan));
-  };
+  const show = () => showChange(change.origin, change.serial);
   return [
     queriedName(entry),
     h("div.hint", `Deleted by ${change.author} ${when(change.time_millis)}. `, button("Show the change", show, "bare")),
@@ -67,6 +65,7 @@ function report(traffic, since, expanded) {
     h(
       "div.lists",
       list("Busiest zones", "Zone.name", traffic.zones, zoneLink),
+      list("Nodes", "Node", traffic.nodes ?? []),
       list("Top names", "Name", traffic.names, queriedName),
       list("Missing names", "Name", traffic.missing_names, missingName),
       list("Client networks", "Network.data", traffic.networks),
@@ -77,7 +76,7 @@ function report(traffic, since, expanded) {
     ),
     h(
       "p.help.more",
-      `Queries have been observed since ${moment(traffic.coverage.since_millis)}. The chart and the responses are exact. `,
+      `Queries have been observed since ${moment(traffic.coverage.since_millis)}. The chart, the nodes and the responses are exact. `,
       `The other lists start at ${moment(traffic.lists_since_millis)}, and are estimates under heavy traffic. Times are local.`,
     ),
   ];
@@ -100,6 +99,7 @@ export async function traffic({ parameters: { zone, since = "1d" }, signal }) {
     setTimeout(refresh, REFRESH_MILLIS);
   };
   setTimeout(refresh, REFRESH_MILLIS);
+  const live = seesAll() ? liveQueries(zone, signal) : {};
   const chip = ([period, label]) => {
     const onclick = () => location.replace(`#/traffic${query({ zone, since: period })}`);
     return h(
@@ -112,12 +112,9 @@ export async function traffic({ parameters: { zone, since = "1d" }, signal }) {
     h(
       "div.head",
       heading(zone ? ["Traffic of ", zoneName({ origin: zone })] : "Traffic"),
-      zone &&
-        h(
-          "div.push",
-          button("Records", () => location.assign(`#/zone${query({ name: zone })}`)),
-        ),
+      h("div.push", live.toggle, zone && button("Records", () => location.assign(`#/zone${query({ name: zone })}`))),
     ),
+    live.element,
     h("div.chips", { role: "group", "aria-label": "Period" }, Object.entries(PERIODS).map(chip)),
     problem,
     content,

@@ -69,7 +69,31 @@ export const unicodeName = (name) =>
 /** Splits a list that the user has typed. */
 export const items = (text) => text.split(/[\s,;]+/).filter(Boolean);
 
-export const sentence = (text) => `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
+export const moment = (millis) =>
+  new Date(Number(millis)).toLocaleString("en-GB", { dateStyle: "medium", timeStyle: "short" });
+
+/** Returns the value of a datetime-local field, with seconds. */
+export const localInput = (millis) =>
+  new Date(millis - new Date(millis).getTimezoneOffset() * 60_000).toISOString().slice(0, "yyyy-mm-ddThh:mm:ss".length);
+
+/** Converts the UTC times in a node's message. Quoted record data and the options of commands stay as they are. */
+export const localTimes = (message) =>
+  message.replace(/"[^"]*"|--\S+ \S+|(\d{4}-\d\d-\d\dT\d\d:\d\d[\d:.]*Z)/g, (text, time) =>
+    time ? moment(Date.parse(time)) : text,
+  );
+
+/** The node's advice names commands of swarmctl. These have a button on the page. */
+const BUTTONS = [
+  [/run: swarmctl change confirm \S+ (\w+)/, "click Confirm at change $1"],
+  [/run: swarmctl change cancel \S+ (\w+)/, "click Cancel at change $1"],
+  [/, for example with: swarmctl change cancel .*/, ", in the list above the records"],
+  [/use swarmctl record add$/, "click Add record"],
+];
+
+const withButtons = (advice) => BUTTONS.reduce((text, [command, click]) => text.replace(command, click), advice);
+
+/** Prepares a node's message for display. The name of a node or a domain at its start keeps its case. */
+export const sentence = (text) => localTimes(text.replace(/^[a-z](?!\S*(?:\d|\.\S))/, (first) => first.toUpperCase()));
 
 /** @param zone the ID or the origin of a zone */
 export function relative(owner, zone) {
@@ -114,7 +138,8 @@ export function scope({ zones, names = [], trees = [], types = [], key_name, key
   return types.length > 0 ? `${types.join(", ")} records of ${places}` : places;
 }
 
+/** @param {{ line?: number, message: string, advice?: string }} problem */
 export const problemText = ({ line, message, advice }) =>
-  `${line ? `line ${line}: ` : ""}${message}${advice ? `; ${advice}` : ""}`;
+  localTimes(`${line ? `line ${line}: ` : ""}${message}${advice ? `; ${withButtons(advice)}` : ""}`);
 
 export const warnings = (summary) => summary.diagnostics.map(problemText);

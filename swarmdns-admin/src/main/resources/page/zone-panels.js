@@ -1,4 +1,4 @@
-// The panels next to a zone's records: history, DNSSEC, secondary servers and settings.
+// The tabs of a zone other than its records: history, DNSSEC, secondary servers and settings.
 // @ts-nocheck
 
 import { get, isOwner, mayEdit, query, send, zonePath } from "./api.js";
@@ -7,7 +7,7 @@ import { button, copyable, dialog, dot, h, news, panel } from "./dom.js";
 import { effectFields, overrides } from "./guards.js";
 import { split, TYPES } from "./record-types.js";
 import { difference, linesOf, review } from "./review.js";
-import { bare, count, due, relative, sentence, splitZone, unicodeName, when } from "./words.js";
+import { bare, count, due, localTimes, relative, sentence, splitZone, unicodeName, when } from "./words.js";
 
 /** A history entry that changes at most this many RRsets is described in detail; a larger one shows only a count. */
 const TOLD_MAX = 8;
@@ -60,6 +60,18 @@ async function told(origin, entry) {
   return [h("code", sets.join(", ")), " ", (!gone && "added") || (!added && "removed") || changed];
 }
 
+/** Shows a change that another view has linked to. The history decides whether the user may see it. */
+export async function showChange(origin, serial) {
+  const content = await get(`${zonePath(origin)}/diff${query({ to_serial: serial })}`).then(
+    ([plan]) => difference(plan),
+    (error) => [h("p", "This change is not available in the zone's history."), h("p.help", sentence(error.message))],
+  );
+  dialog(`Serial ${serial}`, content);
+}
+
+/** The cluster writes the start of a timed change's comment, which can have a time. */
+const commentOf = ({ comment }) => (comment.startsWith("timed change ") ? localTimes(comment) : comment);
+
 /** @param undone called after a change has been undone; false if the zone is read-only */
 export async function story(origin, length, more, undone) {
   const history = await get(`${zonePath(origin)}/history?page_size=${Math.min(length + 200, 1000)}`).catch((error) => {
@@ -77,7 +89,7 @@ export async function story(origin, length, more, undone) {
     const show = async () => dialog(`Serial ${entry.serial}`, difference(await differenceOf(origin, entry)));
     return h(
       "li",
-      h("div.what", await told(origin, entry), entry.comment && ` (${entry.comment})`),
+      h("div.what", await told(origin, entry), entry.comment && ` (${commentOf(entry)})`),
       h("span.soft", `${entry.author}, ${when(entry.time_millis)} `),
       !entry.whole_zone &&
         !keepsSerial(entry) &&
@@ -88,14 +100,11 @@ export async function story(origin, length, more, undone) {
         ),
     );
   });
-  return (
-    items.length > 0 &&
-    panel(
-      "History",
-      h("ol", await Promise.all(items)),
-      (history.more || entries.length > length) && button("Earlier changes", more),
-    )
-  );
+  if (items.length === 0) return h("p.soft", "No changes are recorded.");
+  return [
+    h("ol", await Promise.all(items)),
+    (history.more || entries.length > length) && button("Earlier changes", more),
+  ];
 }
 
 /** Shows a DS record as the four fields of a registrar's form, and as a whole. */
@@ -214,7 +223,9 @@ export function settings(zone, reload) {
       ),
     !zone.follows_node && [h("p.soft", deletion), button("Delete zone", remove, "danger")],
   ].filter(Boolean);
-  return mayEdit() && actions.length > 0 && panel("Zone actions", actions);
+  const element = panel("Zone actions", mayEdit() && actions.length > 0 ? actions : h("p.soft", "None are available."));
+  element.classList.add("settings");
+  return element;
 }
 
 export async function secondaries(origin) {

@@ -1,4 +1,4 @@
-// The view of one zone: its records, the user's uncommitted changes, and the side panels.
+// The view of one zone: its problems first, and then tabs for the records, the history and the other details.
 
 import { events, get, mayEdit, query, request, zonePath } from "./api.js";
 import { button, dialog, h, heading, news, put, update, zoneName } from "./dom.js";
@@ -6,10 +6,21 @@ import { protection } from "./guards.js";
 import { RecordList } from "./record-list.js";
 import { Records } from "./records.js";
 import { importText, modeFields, textFields } from "./review.js";
+import { TabList } from "./tab-list.js";
 import { bare, splitZone } from "./words.js";
-import { secondaries, settings, signing, story } from "./zone-panels.js";
+import { secondaries, settings, showChange, signing, story } from "./zone-panels.js";
 import { source, trouble } from "./zones.js";
 
+/** @import { Zone } from "./api-types.js" */
+/** @import { Context, Values } from "./controls.js" */
+
+const TABS = { records: "Records", history: "History", dnssec: "DNSSEC", protection: "Protection", more: "More" };
+const HISTORY_STEP = 25;
+const HISTORY_MAX = 1000;
+const RELOAD_DELAY_MILLIS = 1000;
+const TRANSFER_POLL_MILLIS = 5000;
+
+/** @param {string} origin */
 async function download(origin) {
   const response = await request("GET", `${zonePath(origin)}/export`, undefined, { accept: "text/plain" });
   const href = URL.createObjectURL(await response.blob());
@@ -21,65 +32,92 @@ class ZoneView {
   #origin;
   #records;
   #list;
-  #storyLength = 6;
+  #tabs;
+  /** @type {Zone | undefined} */
+  #zone;
+  #historyLength = HISTORY_STEP;
   #loads = 0;
+  #detailLoads = 0;
   #heading = heading();
   #actions = h("div.push");
   #facts = h("div.facts");
   #trouble = h("div");
   #bulk = h("span");
-  #settings = h("div.panel.settings");
-  #panels = [h("div.panel"), h("div.panel"), h("div.panel"), h("div.panel")];
+  #recordTab = h("div");
+  #details = h("div.story");
 
-  constructor(origin, filter, signal) {
+  /**
+   * @param {string} origin
+   * @param {Values} parameters
+   * @param {AbortSignal} signal
+   */
+  constructor(origin, { filter, tab }, signal) {
     this.#origin = origin;
     this.#records = new Records(origin, this.#reload);
-    this.#list = new RecordList(origin, filter, this.#reload, (action) => this.#records.afterEditor(action));
+    this.#list = new RecordList(origin, filter, this.#reload, (/** @type {() => unknown} */ action) =>
+      this.#records.afterEditor(action),
+    );
+    this.#tabs = new TabList("Parts of the zone", TABS, tab, () => this.#tabChanged());
     addEventListener("keydown", (event) => this.#pressed(event), { signal });
+    this.#followChanges(signal);
+  }
+
+  /** @param {AbortSignal} signal */
+  #followChanges(signal) {
     let isDue = false;
+    /** @type {Promise<unknown> | undefined} */
     let reloading;
     const soon = () => {
-      if (!isDue)
-        setTimeout(async () => {
-          await reloading; // Sorting a large zone can take longer than this delay.
-          isDue = false;
-          reloading = this.#reload();
-        }, 1000);
+      if (isDue) return;
       isDue = true;
+      setTimeout(async () => {
+        await reloading; // Sorting a large zone can take longer than this delay.
+        isDue = false;
+        reloading = this.#reload();
+      }, RELOAD_DELAY_MILLIS);
     };
-    events.addEventListener("zone", ({ detail }) => detail.origin === origin && soon(), { signal });
-    events.addEventListener("connection", ({ detail }) => detail && soon(), { signal });
+    const detail = (/** @type {Event} */ event) => /** @type {CustomEvent} */ (event).detail;
+    events.addEventListener("zone", (event) => detail(event).origin === this.#origin && soon(), { signal });
+    events.addEventListener("connection", (event) => detail(event) && soon(), { signal });
     // Poll while a transfer is pending, because the state of primary and secondary servers produces no events.
     const waiting = setInterval(
-      () => (this.#trouble.firstChild || this.#panels[2].querySelector(".waits")) && soon(),
-      5000,
+      () => (this.#trouble.firstChild || this.#details.querySelector(".dot.waits")) && soon(),
+      TRANSFER_POLL_MILLIS,
     );
     signal.addEventListener("abort", () => clearInterval(waiting));
   }
 
+  /** @param {KeyboardEvent} event */
   #pressed(event) {
-    if (event.target.closest("dialog")) return;
-    if (event.key === "Enter" && (event.ctrlKey || event.metaKey)) this.#records.commit();
-    else if (event.key === "n" && !event.ctrlKey && !event.metaKey && !event.target.closest("input, select, textarea"))
-      this.#records.add();
+    const target = /** @type {Element} */ (event.target);
+    const hasModifier = event.ctrlKey || event.metaKey;
+    if (target.closest("dialog")) return;
+    if (event.key === "Enter" && hasModifier) this.#records.commit();
+    else if (event.key === "n" && !hasModifier && !target.closest("input, select, textarea")) this.#add();
     else return;
     event.preventDefault();
   }
 
+  #add() {
+    this.#tabs.select("records");
+    this.#records.add();
+  }
+
   #reload = () => this.load().catch((error) => put(this.#trouble, news([error.message])));
 
-  #committed = (answer) => this.#reload().then(() => this.#records.committed(answer));
+  #committed = (/** @type {{ live: unknown }} */ answer) => this.#reload().then(() => this.#records.committed(answer));
 
   async load() {
     const turn = ++this.#loads;
     const [content] = await Promise.all([this.#list.load(), this.#records.timedChanges.load()]);
     if (turn !== this.#loads) return;
-    const { zone } = content;
+    /** @type {Zone} */
+    const zone = content.zone;
     const isEditable = mayEdit() && !source(zone);
+    this.#zone = zone;
     this.#records.show(content, isEditable);
     this.#list.show(content);
     update(this.#heading, zoneName(zone));
-    update(this.#settings, settings(zone, this.#reload));
     update(this.#actions, this.#buttons(zone, isEditable));
     update(this.#bulk, isEditable && button("Change all shown", () => this.#records.changeAll(), "bare"));
     put(
@@ -87,31 +125,52 @@ class ZoneView {
       [
         !zone.awaited && RecordList.size(content),
         !zone.awaited && `serial ${zone.serial}`,
+        zone.is_signed && "signed",
         source(zone) && `read-only, loaded from ${source(zone)}`,
         zone.overlay && `inherits unchanged records from ${bare(splitZone(zone.origin).origin)}`,
       ].map((fact) => fact && h("span", fact)),
     );
     put(this.#trouble, trouble(zone) && news([trouble(zone)]));
-    if (zone.awaited) return;
-    this.#records.findings.show(zone);
-    const more = () => {
-      this.#storyLength = Math.min(this.#storyLength + 25, 1000);
-      return this.#reload();
-    };
-    [
-      story(this.#origin, this.#storyLength, more, isEditable && this.#committed),
-      signing(zone, this.#reload),
-      secondaries(this.#origin),
-      get(`${zonePath(this.#origin)}/info`).then((info) => protection(info, this.#reload)),
-    ].forEach(async (part, i) => {
-      const made = await part.catch((error) => h("p.problem", error.message));
-      if (turn === this.#loads) update(this.#panels[i], made);
-    });
+    if (!zone.awaited) this.#records.findings.show(zone);
+    this.#showTab();
   }
 
+  #tabChanged() {
+    history.replaceState(null, "", `#/zone${query({ name: this.#origin, tab: this.#tabs.selected })}`);
+    put(this.#details);
+    this.#showTab();
+  }
+
+  async #showTab() {
+    const turn = ++this.#detailLoads;
+    this.#recordTab.hidden = this.#tabs.selected !== "records";
+    if (!this.#zone) return;
+    const content = await this.#detailsOf(this.#zone).catch((error) => h("p.problem", error.message));
+    if (turn === this.#detailLoads) update(this.#details, content);
+  }
+
+  /** @param {Zone} zone */
+  async #detailsOf(zone) {
+    const tab = this.#tabs.selected;
+    if (tab === "records") return false;
+    if (tab === "more") return [!zone.awaited && (await secondaries(this.#origin)), settings(zone, this.#reload)];
+    if (zone.awaited) return h("p.soft", "The zone has not been transferred yet.");
+    if (tab === "dnssec") return signing(zone, this.#reload);
+    if (tab === "protection") return protection(await get(`${zonePath(this.#origin)}/info`), this.#reload);
+    const more = () => {
+      this.#historyLength = Math.min(this.#historyLength + HISTORY_STEP, HISTORY_MAX);
+      return this.#showTab();
+    };
+    return story(this.#origin, this.#historyLength, more, mayEdit() && !source(zone) && this.#committed);
+  }
+
+  /**
+   * @param {Zone} zone
+   * @param {boolean} isEditable
+   */
   #buttons(zone, isEditable) {
     const importFile = () =>
-      dialog("Import records", [textFields(), modeFields()], "Preview the changes", (values) =>
+      dialog("Import records", [textFields(), modeFields()], "Preview the changes", (/** @type {Values} */ values) =>
         importText(this.#origin, values, this.#committed),
       );
     return [
@@ -119,38 +178,36 @@ class ZoneView {
       button("Traffic", () => location.assign(`#/traffic${query({ zone: this.#origin })}`)),
       isEditable && button("Import", importFile),
       !zone.awaited && button("Export", () => download(this.#origin)),
-      isEditable && button("Add record", () => this.#records.add(), "main"),
+      isEditable && button("Add record", () => this.#add(), "main"),
     ];
   }
 
   content() {
-    const side = h("div.story", { tabindex: -1 }, this.#panels, this.#records.findings.element, this.#settings);
-    const jump = button("Zone details", () => side.focus(), "bare");
-    jump.classList.add("jump");
-    const table = h("table.records", h("thead", this.#list.head), this.#records.body);
+    put(
+      this.#recordTab,
+      h("div.tools", this.#list.tools, this.#bulk),
+      this.#list.coverage,
+      h("table.records", h("thead", this.#list.head), this.#records.body),
+      this.#list.pager,
+    );
     return [
       h("div.head.zone-head", this.#heading, this.#actions, this.#facts),
       this.#trouble,
-      h(
-        "div.two",
-        h(
-          "div",
-          this.#records.timedChanges.element,
-          h("div.tools", this.#list.tools, this.#bulk, jump),
-          this.#list.coverage,
-          table,
-          this.#list.pager,
-          this.#records.bar,
-        ),
-        side,
-      ),
+      this.#records.findings.element,
+      this.#records.timedChanges.element,
+      this.#tabs.element,
+      put(this.#tabs.panel, this.#recordTab, this.#details),
+      this.#records.bar,
     ];
   }
 }
 
+/** @param {Context} context */
 export async function zone({ parameters, signal }) {
   const name = parameters.name.toLowerCase();
-  const view = new ZoneView(splitZone(name).view ? name : name.replace(/\.?$/, "."), parameters.filter, signal);
+  const origin = splitZone(name).view ? name : name.replace(/\.?$/, ".");
+  const view = new ZoneView(origin, parameters, signal);
   await view.load();
+  if (parameters.serial) showChange(origin, parameters.serial);
   return view.content();
 }

@@ -171,6 +171,19 @@ function recordSearch(text, cluster) {
   return records;
 }
 
+/**
+ * Finds the zones with problems, as far as the size of the cluster permits. The note says what was not checked.
+ * @param cluster the status; false for a user who is limited to some zones
+ * @returns {Promise<{ zones: any[], more?: boolean, note?: string }>}
+ */
+export async function troubledZones(cluster) {
+  const note = "The records of so many zones are checked only on request, under Zones > With problems.";
+  if (cluster.zones > SCANNED_MAX) return { zones: [], note };
+  const findings = !(cluster.records > CHECKED_RECORDS_MAX);
+  const troubled = await get(`overview${query({ only: "troubled", findings })}`);
+  return findings ? troubled : { ...troubled, note };
+}
+
 export async function zones({ parameters, signal }) {
   const cluster = seesAll() && (await get("swarm"));
   const isSmall = !(cluster.zones > SCANNED_MAX);
@@ -184,9 +197,9 @@ export async function zones({ parameters, signal }) {
       get(
         `overview${query({ contains, only, view, sort, offset, without_dnssec: true, findings: only === "troubled" })}`,
       ),
-    isSmall && get(`overview?only=troubled&findings=${cluster.records <= CHECKED_RECORDS_MAX}`),
+    troubledZones(cluster),
   ]);
-  const findings = new Map(troubled.zones?.map((zone) => [zone.origin, zone.warnings]));
+  const findings = new Map(troubled.zones.map((zone) => [zone.origin, zone.warnings]));
   for (const zone of page.zones ?? []) zone.warnings = findings.get(zone.origin) ?? zone.warnings;
   const list = h("div", page ? [] : await deleted(q && (await convert({ search: q })).search));
   const none = q || only || offset || view ? h("p.soft", "No matching zones.") : welcome();
@@ -199,7 +212,7 @@ export async function zones({ parameters, signal }) {
       { id: `only-${value}`, "aria-pressed": String(value === only), onclick: () => go({ only: value }) },
       label,
       value === "troubled" &&
-        troubled.zones?.length > 0 &&
+        troubled.zones.length > 0 &&
         h("span.badge", " ", dot("wrong"), troubled.zones.length, troubled.more && "+"),
     ),
   );
@@ -220,6 +233,7 @@ export async function zones({ parameters, signal }) {
         ),
     ),
     h("div.chips", chips),
+    only !== "troubled" && troubled.note && h("p.help", troubled.note),
     list,
     recordSearch(q, cluster),
   ];

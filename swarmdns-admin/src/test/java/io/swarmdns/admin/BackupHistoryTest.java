@@ -2,6 +2,7 @@ package io.swarmdns.admin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.swarmdns.proto.KeptBackup;
 import com.google.protobuf.ByteString;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.proto.BackupPoint;
@@ -19,6 +20,26 @@ class BackupHistoryTest {
 
   private static SignedPoint point(BackupPoint.Builder point) {
     return SignedPoint.newBuilder().setPoint(point.build().toByteString()).build();
+  }
+
+  @Test
+  void aDeletedBackupInterruptsTheRestorablePeriod() throws Exception {
+    try (var node = new TestNode(directory)) {
+      var previous = ByteString.EMPTY;
+      for (int sequence = 1; sequence <= 4; sequence++) {
+        var content =
+            BackupPoint.newBuilder().setPrevious(previous).addKeys(WrappedKey.getDefaultInstance());
+        byte[] signed = point(content).toByteArray();
+        previous = ByteString.copyFrom(ObjectName.sha256().digest(signed));
+        if (sequence != 2) {
+          node.vault.put(ObjectName.ofPoint(0, sequence), signed);
+        }
+      }
+      var history = node.admin().getBackupHistory(BackupsRequest.getDefaultInstance());
+      assertEquals(
+          List.of(false, true, false),
+          history.getBackupsList().stream().map(KeptBackup::getHasSuccessor).toList());
+    }
   }
 
   @Test

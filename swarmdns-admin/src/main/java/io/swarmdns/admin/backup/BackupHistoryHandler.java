@@ -1,5 +1,6 @@
 package io.swarmdns.admin.backup;
 
+import java.util.HashSet;
 import com.google.protobuf.ByteString;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.authority.settings.Settings;
@@ -47,6 +48,9 @@ public final class BackupHistoryHandler {
 
   /// The time of the newest backup that each recipient can decrypt, by recipient name.
   private final Map<String, Long> lastReadableMillis = new TreeMap<>();
+
+  /// The hashes of the restore points that precede those read so far.
+  private final Set<ByteString> predecessors = new HashSet<>();
 
   /// Each instance handles a single call.
   public BackupHistoryHandler(AdminContext context) {
@@ -109,13 +113,17 @@ public final class BackupHistoryHandler {
   }
 
   private KeptBackup backup(ObjectName name, Set<String> holders) throws IOException {
-    var point = BackupPoint.parseFrom(content(name));
+    byte[] signed = vaults.read(name, OBJECT_BYTES_MAX);
+    var point = BackupPoint.parseFrom(SignedPoint.parseFrom(signed).getPoint());
     var recipients = new TreeSet<String>();
     for (var key : point.getKeysCount() > 0 ? point.getKeysList() : keys(point.getEpoch())) {
       recipients.add(name(key));
     }
     recipients.forEach(each -> lastReadableMillis.merge(each, point.getTimeMillis(), Math::max));
+    predecessors.add(point.getPrevious());
+    var hash = ByteString.copyFrom(ObjectName.sha256().digest(signed));
     return KeptBackup.newBuilder()
+        .setHasSuccessor(predecessors.contains(hash))
         .setGroup(point.getGroup())
         .setNode(point.getNode())
         .setTimeMillis(point.getTimeMillis())
@@ -127,14 +135,11 @@ public final class BackupHistoryHandler {
         .build();
   }
 
-  private ByteString content(ObjectName name) throws IOException {
-    return SignedPoint.parseFrom(vaults.read(name, OBJECT_BYTES_MAX)).getPoint();
-  }
-
   private List<WrappedKey> keys(ByteString epoch) throws IOException {
     var known = keys.get(epoch);
     if (known == null) {
-      known = EpochKey.parseFrom(content(ObjectName.ofKey(epoch))).getKeysList();
+      var signed = SignedPoint.parseFrom(vaults.read(ObjectName.ofKey(epoch), OBJECT_BYTES_MAX));
+      known = EpochKey.parseFrom(signed.getPoint()).getKeysList();
       keys.put(epoch, known);
     }
     return known;

@@ -1,5 +1,7 @@
 package io.swarmdns.admin.stats;
 
+import java.util.Comparator;
+import java.util.ArrayList;
 import com.google.protobuf.ByteString;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
@@ -56,6 +58,9 @@ public record StatisticsHandler(AdminContext context) {
             .setCoverage(new CoverageReport(context, scope).ofCounts(reports));
     addCounts(counts(reports), step, reply);
     addLists(reports, scope, reply);
+    if (actor.scope().all()) {
+      reply.addAllNodes(byNode(reports));
+    }
     scope.history().stream()
         .filter(record ->
             record.getTimeMillis() >= reply.getSinceMillis()
@@ -90,6 +95,17 @@ public record StatisticsHandler(AdminContext context) {
 
   private static List<TrafficBucket> counts(List<NodeReport> reports) {
     return reports.stream().flatMap(report -> report.getCountsList().stream()).toList();
+  }
+
+  private static List<TopEntry> byNode(List<NodeReport> reports) {
+    var nodes = new ArrayList<TopEntry>();
+    for (var report : reports) {
+      var sum = new Tally();
+      report.getCountsList().forEach(sum::add);
+      nodes.add(TopEntry.newBuilder().setName(report.getNode()).setQueries(sum.queries()).build());
+    }
+    nodes.sort(Comparator.comparingLong(TopEntry::getQueries).reversed());
+    return nodes;
   }
 
   private static void addCounts(

@@ -200,6 +200,13 @@ public final class Peers {
     }
   }
 
+  /// Publishes through gossip where this node serves the web page.
+  public void publishWebUrl(String url) {
+    if (!membership.self().getWebUrl().equals(url)) {
+      membership.update(metadata -> metadata.toBuilder().setWebUrl(url).build());
+    }
+  }
+
   /// Publishes this node's warnings through gossip.
   public void publishWarnings(List<NodeTrouble> warnings) {
     membership.update(

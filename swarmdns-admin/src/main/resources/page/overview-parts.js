@@ -1,0 +1,153 @@
+// The summaries of the overview: changes, traffic and backups. A user who is limited to some zones gets only those.
+
+import { get, query, seesAll, zonePath } from "./api.js";
+import { coverageOf, drillOutcome, restorableText } from "./backup-periods.js";
+import { dot, h, svg, zoneName } from "./dom.js";
+import { count, number, relative, when } from "./words.js";
+
+/** @import { Backups, Zone } from "./api-types.js" */
+
+/**
+ * @typedef {{ queries: string, since_millis: string, until_millis: string, responses: Record<string, string>,
+ *   intervals: { time_millis: string, queries: string }[], coverage: { missing_nodes: string[] } }} Traffic
+ * @typedef {{ origin: string, state: string, rrsets: { owner: string, type: string }[],
+ *   timetable: { event: string, time_millis: string, text: string }[] }} TimedChange
+ */
+
+const UPCOMING_MAX = 2;
+const RECENT_MAX = 4;
+
+/** The cluster's routine changes share the audit log with those of people. */
+const AUDIT_ENTRIES = 50;
+
+const TRAFFIC_ZONES_MAX = 5;
+const BARS = 48;
+
+/**
+ * @param {string} origin
+ * @param {Record<string, unknown>} [more]
+ */
+const zoneLink = (origin, more) =>
+  h("a.link", { href: `#/zone${query({ name: origin, ...more })}` }, zoneName({ origin }));
+
+/**
+ * @param {string} millis
+ * @param {...unknown} content
+ */
+const timedRow = (millis, ...content) => h("li", h("span.time", when(millis)), h("div", content));
+
+async function upcoming() {
+  /** @type {{ changes: TimedChange[] }} */
+  const { changes } = await get("timed-changes").catch((error) => {
+    if (error.status !== 403) throw error; // A key for single names has no timed changes.
+    return { changes: [] };
+  });
+  const steps = changes
+    .flatMap((change) =>
+      change.timetable
+        .filter(({ event }) => event === "SWITCH" || event === "REVERT")
+        .slice(0, 1)
+        .map((step) => ({ ...change, step })),
+    )
+    .sort((a, b) => Number(a.step.time_millis) - Number(b.step.time_millis));
+  const rows = steps.slice(0, UPCOMING_MAX).map(({ origin, rrsets: [{ owner, type }, ...others], step }) => {
+    const subject = `${relative(owner, origin)} ${type}${others.length > 0 ? ` and ${others.length} more` : ""}`;
+    return timedRow(
+      step.time_millis,
+      zoneLink(origin),
+      ` ${step.event === "SWITCH" ? "switches" : "reverts"} ${subject}`,
+    );
+  });
+  return [rows, steps.length > rows.length && h("li.help", count(steps.length - rows.length, "later timed change"))];
+}
+
+async function recentInCluster() {
+  /** @type {{ entries: { time_millis: string, author: string, routine: boolean, settings: string[],
+   *   zones: { origin: string, serial: number, created: boolean, deleted: boolean }[] }[] }} */
+  const { entries } = await get(`audit${query({ limit: AUDIT_ENTRIES })}`);
+  return entries
+    .filter(({ routine, zones, settings }) => !routine && zones.length + settings.length > 0)
+    .slice(0, RECENT_MAX)
+    .map(({ time_millis, author, zones: [zone, ...others], settings }) => {
+      if (!zone) return timedRow(time_millis, `${author}: ${settings[0]}`);
+      const name = zone.deleted ? zoneName(zone) : zoneLink(zone.origin, { tab: "history" });
+      const verb = zone.deleted ? "deleted" : zone.created ? "created" : "changed";
+      return timedRow(
+        time_millis,
+        name,
+        others.length > 0 && ` and ${number(others.length)} more`,
+        ` ${verb} by ${author}`,
+      );
+    });
+}
+
+/** @returns {Promise<{ zones: Zone[], more: boolean }>} */
+const lastChangedZones = (/** @type {number} */ limit) => get(`overview${query({ sort: "-changed", limit })}`);
+
+async function recentInOwnZones() {
+  return (await lastChangedZones(RECENT_MAX)).zones
+    .filter(({ changed_by }) => changed_by)
+    .map((zone) =>
+      timedRow(zone.changed_millis, zoneLink(zone.origin, { tab: "history" }), ` changed by ${zone.changed_by}`),
+    );
+}
+
+export async function changeSummary() {
+  const rows = await Promise.all([upcoming(), seesAll() ? recentInCluster() : recentInOwnZones()]);
+  return rows.flat(2).some(Boolean) ? h("ul.items.changes", rows) : h("p.soft", "None.");
+}
+
+/** @param {Traffic} traffic */
+function bars({ since_millis, until_millis, intervals }) {
+  const [since, until] = [Number(since_millis), Number(until_millis)];
+  const sums = new Array(BARS).fill(0);
+  for (const { time_millis, queries } of intervals) {
+    sums[Math.min(BARS - 1, Math.floor((BARS * (Number(time_millis) - since)) / (until - since)))] += Number(queries);
+  }
+  const highest = Math.max(1, ...sums);
+  const d = sums.map((sum, i) => `M${i + 0.1} 1v${-sum / highest}h0.8V1z`).join("");
+  return svg(
+    "svg.bars",
+    { viewBox: `0 0 ${BARS} 1`, preserveAspectRatio: "none", "aria-hidden": "true" },
+    svg("path", { d }),
+  );
+}
+
+/** @param {Traffic} traffic */
+function trafficText({ queries, responses, coverage }) {
+  const failed = Number(responses.servfail);
+  const missing = coverage.missing_nodes.join(", ");
+  return [
+    h("b", count(queries, "query", "queries")),
+    " in 24 hours",
+    failed > 0 && h("span.problem", `; ${number(failed)} failed`),
+    missing && h("span.soft", `, without ${missing}`),
+  ];
+}
+
+export async function trafficSummary() {
+  if (seesAll()) {
+    const traffic = await get("stats?since=1d");
+    return [h("p", trafficText(traffic)), bars(traffic)];
+  }
+  const { zones, more } = await lastChangedZones(TRAFFIC_ZONES_MAX);
+  const parts = zones.map(async (zone) => {
+    const traffic = await get(`${zonePath(zone.origin)}/stats?since=1d`);
+    const link = h("a.link", { href: `#/traffic${query({ zone: zone.origin })}` }, zoneName(zone));
+    return [h("p", link, ": ", trafficText(traffic)), bars(traffic)];
+  });
+  return [await Promise.all(parts), more && h("p.help", "For another zone, open it and click Traffic.")];
+}
+
+export async function backupSummary() {
+  /** @type {Backups} */
+  const { recipients, drill } = await get("backups");
+  if (recipients.length === 0) return h("p", dot("waits"), "Backups are not set up, so nothing can be restored.");
+  const outcome = drill && drillOutcome(drill);
+  return [
+    h("p", restorableText(coverageOf(await get("backup-history"), Date.now()))),
+    outcome
+      ? h("p.help", dot(outcome.isPassed ? "" : "wrong"), `Drill ${when(drill.time_millis)}: ${outcome.text}.`)
+      : h("p.help", dot("waits"), "No drill has tested a restore yet."),
+  ];
+}

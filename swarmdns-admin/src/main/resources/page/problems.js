@@ -1,0 +1,48 @@
+// The cluster's problems, each with its remedy and a link to the view that it concerns.
+
+import { query } from "./api.js";
+import { copyable, h } from "./dom.js";
+import { bare, sentence, when } from "./words.js";
+
+/** @import { Problem } from "./api-types.js" */
+
+/** @type {Record<string, [view: string, label: string]>} by the problem's page in the manual */
+const VIEWS = {
+  "backup.md": ["backups", "Backups"],
+  "steering.md": ["steering", "Steering"],
+  "views.md": ["views", "Views"],
+};
+
+/** @param {Problem} problem */
+export const isFailure = ({ severity }) => severity === "CRITICAL";
+
+/** @param {Problem} problem */
+export const problemId = ({ code, subject }) => `${code} ${subject}`;
+
+/** @param {Problem} problem */
+function viewLink({ zone, manual }) {
+  if (zone) return h("a.link", { href: `#/zone${query({ name: zone })}` }, `Open ${bare(zone)}`);
+  const [view, label] = VIEWS[manual] ?? [];
+  return view && h("a.link", { href: `#/${view}` }, `Open ${label}`);
+}
+
+/** @param {Problem} problem */
+export function problemDetails(problem) {
+  const { title, message, remedy, nodes, since_millis, manual } = problem;
+  const command = remedy.match(/run:? (swarm(?:ctl|dnsd) [^;,]*)$/)?.[1];
+  const source = nodes.length > 0 ? ` on ${nodes.join(", ")}` : "";
+  return h(
+    "div.remedy",
+    { tabindex: -1, "data-problem": problemId(problem) },
+    title && h("b", title),
+    h("p", `${sentence(message)}.`),
+    remedy && h("p", `${sentence(remedy)}. `),
+    command && copyable(command),
+    h(
+      "p.help",
+      `First reported ${when(since_millis)}${source}. `,
+      manual && `The manual explains this in docs/${manual}. `,
+      viewLink(problem),
+    ),
+  );
+}

@@ -1,0 +1,118 @@
+// Journeys that start at the overview. They end by killing a node.
+
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { connect, createServer } from "node:net";
+import { test } from "node:test";
+import { api, browser, click, confirm, dns, KEY, look, NODE, page, replace, see, VICTIM, visit } from "./harness.js";
+
+const card = (name) => page.getByRole("region", { name, exact: true });
+
+/** Stands for one name with the addresses of several nodes: it connects to the first node that accepts. */
+async function sharedName(t, urls) {
+  const forward = (client, [url, ...others]) => {
+    const node = connect(new URL(url).port, new URL(url).hostname, () => {
+      others.length = 0;
+      client.pipe(node).pipe(client);
+    });
+    node.on("error", () => (others.length > 0 ? forward(client, others) : client.destroy()));
+    client.on("error", () => node.destroy());
+  };
+  const server = createServer((client) => forward(client, urls)).listen(0, "127.0.0.1");
+  t.after(() => server.close());
+  await once(server, "listening");
+  return `http://127.0.0.1:${server.address().port}`;
+}
+
+async function openAt(url, secret) {
+  const tab = await browser.newPage();
+  await tab.goto(`${url}/logo.svg`);
+  await tab.evaluate((value) => localStorage.setItem("swarmdns-session", value), secret);
+  await tab.goto(`${url}/#/zone?name=example.org`);
+  return tab;
+}
+
+test("the overview fits on one screen, and leads from a problem to its remedy", async () => {
+  await replace("shop.example", "old.shop.example.", "MX", "10 gone.shop.example.");
+  await page.setViewportSize({ width: 1280, height: 760 });
+  await visit("overview");
+  await see(/needs? attention/);
+  await see("You can restore any moment since", card("QuantumBackup"));
+  await see("shop.example changed by API key deploy", card("Changes"));
+  await see("in 24 hours", card("Traffic"));
+  await page.locator("[data-route='n1 n3'].idle").waitFor();
+  await look("overview");
+  assert.equal(await page.evaluate("document.documentElement.scrollHeight"), 760);
+  await page.setViewportSize({ width: 1280, height: 1040 });
+  await card("Problems").locator("li", { hasText: "gone.shop.example" }).getByRole("link").click();
+  await see("correct the target", card("Problems"));
+});
+
+test("choosing a moment on the timeline gives the restore command", async () => {
+  await visit("backups");
+  await see("No fault found");
+  await page.getByLabel("Moment to restore").fill("2020-01-01T00:00");
+  await see("No backup is that old");
+  await page.getByLabel("Moment on the timeline").press("Home");
+  await see(/^swarmctl backup restore --zone ZONE --key KEY_FILE --until \d{4}-\S+:\d\dZ$/);
+  await look("backups");
+});
+
+test("an audit entry leads to its change in the zone's history", async () => {
+  await visit("audit?zone=shop.example");
+  await page.getByRole("link", { name: "serial" }).first().click();
+  await see("MX 10 gone.shop.example.", page.getByRole("dialog"));
+  await confirm("Close");
+  await see("old MX added");
+});
+
+test("the traffic view shows each node and the live queries", async (t) => {
+  const asking = setInterval(() => dns.resolve4("mail.shop.example").catch(() => {}), 100);
+  t.after(() => clearInterval(asking));
+  await visit("traffic");
+  await see("n3", page.locator(".panel", { hasText: "Nodes" }));
+  await click("Live queries");
+  await see("mail.shop.example", page.locator(".live"));
+  await look("live-queries");
+});
+
+test("the map shows a killed node, and the page survives it", async (t) => {
+  const asking = setInterval(() => dns.resolve4("www.example.org").catch(() => {}), 5);
+  t.after(() => clearInterval(asking));
+  const victim = (await api("GET", "swarm")).nodes.find(({ metadata }) => metadata.name === "n3").metadata.web_url;
+  const session = await page.evaluate("localStorage.getItem('swarmdns-session')");
+  const direct = await openAt(victim, KEY);
+  const shared = await openAt(await sharedName(t, [victim, NODE]), session);
+  t.after(() => Promise.all([direct.close(), shared.close()]));
+  await shared.getByRole("button", { name: /^Delete later A / }).click();
+  await direct.getByRole("link", { name: "Cluster" }).click();
+  await direct.getByRole("link", { name: "n1", exact: true }).waitFor();
+  await visit("swarm");
+  await see("3 nodes; all zones can be changed");
+  await see(/[1-9]\d+ queries per second/);
+  await look("swarm-whole");
+
+  process.kill(Number(VICTIM), "SIGKILL");
+  const killed = performance.now();
+  await see("n3 is unreachable; all zones can be changed");
+  t.diagnostic(`shown after ${Math.round(performance.now() - killed)} ms`);
+  await page.locator("tr.down", { hasText: "n3" }).waitFor();
+  await page.locator("[data-route='n1 n3'].broken").waitFor();
+  await page.getByRole("link", { name: "Cluster 1 down" }).waitFor();
+  await look("swarm");
+  await visit("overview");
+  await card("Problems").locator("li", { hasText: "A node is unreachable" }).getByRole("link").click();
+  await see("Start the node, or repair the network", page.locator(".remedy:focus"));
+
+  const link = direct.getByRole("alert").getByRole("link", { name: "n1" });
+  assert.equal(await link.getAttribute("href"), `${NODE}/#/swarm`);
+  await look("node-lost", direct);
+
+  shared.on("dialog", (warning) => warning.accept());
+  await shared.reload();
+  await see("1 deleted", shared);
+  await shared.getByRole("button", { name: "Commit" }).click();
+  await shared.getByText("1 deleted").waitFor({ state: "detached" });
+  const { rrsets } = await api("GET", "zones/example.org./records?owner=later");
+  assert.deepEqual(rrsets, []);
+});

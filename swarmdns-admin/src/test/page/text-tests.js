@@ -1,0 +1,29 @@
+// Tests of the restorable periods and of the wording of messages. They need no browser.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { coverageOf, restorableText } from "../../main/resources/page/backup-periods.js";
+import { moment, problemText, sentence } from "../../main/resources/page/words.js";
+
+test("an expired backup leaves a gap in the restorable period", () => {
+  const kept = (time, has_successor, node = "") => ({ group: 0, node, time_millis: `${time}`, has_successor });
+  const backups = [kept(90, false, "n1"), kept(80, false), kept(60, true), kept(20, false), kept(10, true)];
+  const groups = coverageOf({ backups }, 100);
+  assert.deepEqual(groups[0].periods, [
+    { from: 60, until: 100 },
+    { from: 10, until: 20 },
+  ]);
+  assert.match(restorableText(groups), /and 2 older backups/);
+  assert.match(restorableText([]), /nothing can be restored/);
+});
+
+test("messages get local times and buttons, but names, data and commands stay as they are", () => {
+  const time = "2027-03-01T22:00:00Z";
+  assert.equal(sentence(`due at ${time}`), `Due at ${moment(Date.parse(time))}`);
+  for (const text of ["n2 is down", "example.org. has none", `TXT "${time}"`, `Run it with --until ${time}`])
+    assert.equal(sentence(text), text);
+  assert.equal(
+    problemText({ message: "it will stop", advice: "to end it, run: swarmctl change cancel a.test. 3fa2c1d0" }),
+    "it will stop; to end it, click Cancel at change 3fa2c1d0",
+  );
+});
