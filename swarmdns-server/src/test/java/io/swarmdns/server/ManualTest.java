@@ -26,6 +26,8 @@ class ManualTest {
   private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)#]*)(?:#([^)]*))?\\)");
   private static final Pattern CODE = Pattern.compile("(?ms)^```.*?^```|`[^`\n]*`");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)");
+  private static final Pattern CLASS_NAME =
+      Pattern.compile("`([A-Z][a-z]+[A-Z]\\w*|[A-Z]{2}\\w*[a-z]\\w*)`");
 
   @Test
   void linksResolveInTheCheckoutAndTheArchive() throws IOException {
@@ -55,9 +57,9 @@ class ManualTest {
     assertFalse(Files.readString(ARCHIVE_README).contains("scripts/"));
   }
 
-  /// The page names classes without linking to them, because the archive has no sources.
+  /// The pages name classes without linking to them, because the archive has no sources.
   @Test
-  void classesNamedInTheArchitecturePageExist() throws IOException {
+  void classesNamedInTheArchitectureAndDecisionsExist() throws IOException {
     Set<String> classes = new TreeSet<>();
     try (var modules = Files.newDirectoryStream(ROOT, "{swarm,quantum}*")) {
       for (var module : modules) {
@@ -69,16 +71,17 @@ class ManualTest {
         }
       }
     }
-    var page = Files.readString(ROOT.resolve("docs/architecture.md"));
-    var named =
-        Pattern.compile("`([A-Z][a-z]+[A-Z]\\w*|[A-Z]{2}\\w*[a-z]\\w*)`")
-            .matcher(page)
-            .results()
-            .map(match -> match.group(1))
-            .collect(Collectors.toCollection(TreeSet::new));
-    assertTrue(named.size() > 100, "too few are found: " + named);
-    named.removeAll(classes);
-    assertEquals(Set.of(), named);
+    for (var page : List.of("docs/architecture.md", "docs/decisions.md")) {
+      var named =
+          CLASS_NAME
+              .matcher(Files.readString(ROOT.resolve(page)))
+              .results()
+              .map(match -> match.group(1))
+              .collect(Collectors.toCollection(TreeSet::new));
+      assertTrue(named.size() > 100, "too few classes are found in " + page + ": " + named);
+      named.removeAll(classes);
+      assertEquals(Set.of(), named, page);
+    }
   }
 
   /// Returns a description of each broken link in a page.
