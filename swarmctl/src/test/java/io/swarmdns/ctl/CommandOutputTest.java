@@ -96,20 +96,20 @@ class CommandOutputTest {
         """
         zones can be changed; backup-2 has not responded for 65 s; 1 warning below
 
-        SWARM:         00112233445566778899aabbccddeeff
-        ASKED:         ns1
-        LEADER:        ns1
-        TERM:          3
-        COMMITTED:     120
-        VOTERS:        1
-        WANTED VOTERS: 3
-        ZONES:         2
-        RECORDS HERE:  3
-        EXPIRED ZONES: 0
+        CLUSTER ID:     00112233445566778899aabbccddeeff
+        REPORTED BY:    ns1
+        LEADER:         ns1
+        TERM:           3
+        COMMIT INDEX:   120
+        VOTERS:         1
+        DESIRED VOTERS: 3
+        ZONES:          2
+        LOCAL RECORDS:  3
+        EXPIRED ZONES:  0
 
-        NODE      ROLE     REGION   PHASE  VOTE      APPLIED  LAG  ALIVE  HEARD  NOTE
+        NODE      ROLE     REGION   PHASE  VOTE      APPLIED  LAG  ALIVE  LAST CONTACT  NOTE
         ns1       primary  eu-west  ready  leader        120    0  yes    20 ms
-        backup-2  backup   eu-west  ready  listener      100   20  no     65 s   zones differ
+        backup-2  backup   eu-west  ready  listener      100   20  no     65 s          zones differ
         warning: backup-2 is silent\\x1b[31m: look at it
         """,
         run.out());
@@ -162,7 +162,7 @@ class CommandOutputTest {
   void zonesAreListedAsTableAndAsJson() {
     assertEquals(
         """
-        ZONE              SERIAL  RECORDS  SIGNED  GROUP  CHANGED               BY     FOLLOWS FILE AT  PRIMARY  FLAGS
+        ZONE              SERIAL  RECORDS  SIGNED  GROUP  CHANGED               CHANGED BY  FILE ON NODE  PRIMARY  FLAGS
         example.net.  2026112401        1  no          0  2026-09-21 14:13:20Z  alice
         example.org.           7        2  no          0  2026-09-21 14:13:20Z  alice
         """,
@@ -191,7 +191,7 @@ class CommandOutputTest {
         SIGNED:          no
         GROUP:           0
         CHANGED:         2026-09-21 14:13:20Z
-        BY:              alice
+        CHANGED BY:      alice
         DIGEST:          abababababababababababababababababababababababababababababababab
         """,
         cli.run("zone", "show", "example.org").out());
@@ -216,10 +216,10 @@ class CommandOutputTest {
   void historyIsReadPageAfterPage() {
     assertEquals(
         """
-        SERIAL  BEFORE  TIME                  AUTHOR  RRSETS  WHAT    COMMENT
-             5       4  2026-09-21 14:13:20Z  alice        5  edited  new mail server
-             4       3  2026-09-21 14:13:20Z  alice        4  edited
-             3       2  2026-09-21 14:13:20Z  alice        3  edited
+        SERIAL  PREVIOUS  TIME                  AUTHOR  RRSETS  ACTION  COMMENT
+             5         4  2026-09-21 14:13:20Z  alice        5  edited  new mail server
+             4         3  2026-09-21 14:13:20Z  alice        4  edited
+             3         2  2026-09-21 14:13:20Z  alice        3  edited
         """,
         cli.run("zone", "history", "example.org", "--limit", "3").out());
     assertTrue(cli.run("zone", "history", "example.org").out().contains("created"));
@@ -229,7 +229,7 @@ class CommandOutputTest {
   void theAuditLogIsListedAndFiltered() {
     assertEquals(
         """
-        TIME                  AUTHOR  NODE  WHAT                                                   COMMENT
+        TIME                  AUTHOR  NODE  CHANGE                                                 COMMENT
         2026-09-21 14:13:20Z  alice   ns2   example.org. replaced, serial 8, example.net. deleted  new mail server
         2026-09-21 14:13:20Z  local         node ns3 removed
         older entries are omitted; use --limit or --until to see them
@@ -268,8 +268,8 @@ class CommandOutputTest {
   @Test
   void watchAppendsWhereThereIsNoTerminal() {
     var run = cli.run("watch", "--count", "2");
-    assertEquals(2, run.out().split("COMMITTED:", -1).length - 1, run.out());
-    assertTrue(run.out().contains("COMMITTED:     121"), run.out());
+    assertEquals(2, run.out().split("COMMIT INDEX:", -1).length - 1, run.out());
+    assertTrue(run.out().contains("COMMIT INDEX:   121"), run.out());
     assertTrue(!run.out().contains("\u001b"), "the output must contain no escape sequences");
     assertTrue(
         cli.terminal(80, false).run("watch", "-n", "1").out().startsWith("\u001b[H\u001b[2J"));
@@ -278,7 +278,7 @@ class CommandOutputTest {
   @Test
   void nodeShowPrintsOneNode() {
     var run = cli.run("node", "show", "ns1");
-    assertTrue(run.out().contains("ADDRESS:    192.0.2.7:7530\n"), run.out());
+    assertTrue(run.out().contains("ADDRESS:       192.0.2.7:7530\n"), run.out());
     var missing = cli.run("node", "show", "ns9");
     assertEquals("swarmctl: ns9: no such node; see swarmctl node list\n", missing.err());
     assertEquals(3, missing.code());

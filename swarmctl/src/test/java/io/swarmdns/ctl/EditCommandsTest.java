@@ -567,7 +567,7 @@ class EditCommandsTest {
     cli.run("zone", "delete", "example.org", "--yes");
     assertEquals(
         """
-        ZONE          SERIAL  RECORDS  GROUP  DELETED               BY     COMMENT
+        ZONE          SERIAL  RECORDS  GROUP  DELETED               DELETED BY  COMMENT
         example.org.       7        2      3  2026-09-21 14:13:20Z  alice
         """,
         cli.run("zone", "list", "--deleted").out());

@@ -13,6 +13,7 @@ import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.output.Columns;
+import io.swarmdns.ctl.output.Plural;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.proto.BackupsReply;
 import io.swarmdns.proto.BackupsRequest;
@@ -271,8 +272,8 @@ public final class BackupCommand extends CommandGroup {
       aliases = "ls",
       description = {
         "Shows the newest backup of each placement group and the nodes that store it.",
-        "Later changes are saved in a journal: EDITS UNTIL is the time of the last"
-            + " saved change, and EDITS ON lists the nodes that store the journal."
+        "Later changes are saved in a journal: JOURNAL UNTIL is the time of the last"
+            + " saved change, and JOURNAL STORED ON lists the nodes that store the journal."
       },
       footer = {
         "",
@@ -282,7 +283,7 @@ public final class BackupCommand extends CommandGroup {
         "  local         in one region, until nodes in other regions are reachable",
         "  under-spread  in one region, because there are no nodes in other regions",
         "",
-        "LATE SINCE is the time since which a new backup"
+        "OVERDUE SINCE is the time since which a new backup"
             + " has been due but could not be created.",
         "",
         "Example:",
@@ -294,23 +295,32 @@ public final class BackupCommand extends CommandGroup {
             .with("GROUP", "group", SavedGroupInfo::getGroup)
             .with("SAVED", "saved", info -> Cells.time(info.getSaved().getTimeMillis()))
             .with("BYTES", "bytes", info -> info.getSaved().getBytes())
-            .with("ON", "nodes", info -> List.copyOf(info.getSaved().getNodesList()))
+            .with("STORED ON", "nodes", info -> List.copyOf(info.getSaved().getNodesList()))
             .with("STATE", "state", info -> state(info.getSaved()))
             .with(
-                "EDITS UNTIL", "editsUntil", info -> Cells.time(info.getJournal().getTimeMillis()))
-            .with("EDITS ON", "editsNodes", info -> List.copyOf(info.getJournal().getNodesList()))
-            .with("LATE SINCE", "lateSince", info -> Cells.time(info.getUnsaved().getSinceMillis()))
+                "JOURNAL UNTIL",
+                "editsUntil",
+                info -> Cells.time(info.getJournal().getTimeMillis()))
+            .with(
+                "JOURNAL STORED ON",
+                "editsNodes",
+                info -> List.copyOf(info.getJournal().getNodesList()))
+            .with(
+                "OVERDUE SINCE",
+                "lateSince",
+                info -> Cells.time(info.getUnsaved().getSinceMillis()))
             .withDetail(
                 "REFUSALS", "refusals", info -> List.copyOf(info.getSaved().getRefusalsList()))
-            .withDetail("LATE AT", "lateAt", info -> Cells.orNull(info.getUnsaved().getNode()))
-            .withDetail("WHY", "lateWhy", info -> Cells.orNull(info.getUnsaved().getWhy()));
+            .withDetail(
+                "OVERDUE ON NODE", "lateAt", info -> Cells.orNull(info.getUnsaved().getNode()))
+            .withDetail("REASON", "lateWhy", info -> Cells.orNull(info.getUnsaved().getWhy()));
 
     private static final Columns<SavedFilesInfo> FILES =
         Columns.<SavedFilesInfo>none()
             .with("NODE", "node", SavedFilesInfo::getNode)
             .with("SAVED", "saved", info -> Cells.time(info.getSaved().getTimeMillis()))
             .with("BYTES", "bytes", info -> info.getSaved().getBytes())
-            .with("ON", "nodes", info -> List.copyOf(info.getSaved().getNodesList()))
+            .with("STORED ON", "nodes", info -> List.copyOf(info.getSaved().getNodesList()))
             .with("STATE", "state", info -> state(info.getSaved()))
             .withDetail(
                 "NOT SAVED",
@@ -399,10 +409,10 @@ public final class BackupCommand extends CommandGroup {
         var drill = reply.getDrill();
         session.print(
             "last drill: "
-                + Cells.time(drill.getTimeMillis())
+                + Columns.text(Cells.time(drill.getTimeMillis()))
                 + ", "
-                + drill.getZones()
-                + " zones, "
+                + Plural.of(drill.getZones(), "zone")
+                + ", "
                 + BackupRestoreCommands.Drill.outcome(drill));
       }
     }

@@ -55,7 +55,7 @@ final class BackupRecipientsCommand extends CommandGroup {
     var columns =
         Columns.<RecipientInfo>none()
             .with("NAME", "name", RecipientInfo::getName)
-            .with("SINCE", "since", recipient -> Cells.time(recipient.getAddedMillis()));
+            .with("ADDED", "since", recipient -> Cells.time(recipient.getAddedMillis()));
     var request = BackupsRequest.getDefaultInstance();
     var reply = session.cluster().call(admin -> admin.getBackups(request));
     session.list(

@@ -23,7 +23,7 @@ import picocli.CommandLine.Command;
     footer = {
       "",
       "The report is intended for audits. It searches all nodes and vaults that are"
-          + " currently reachable; the ON column lists those that have a copy.",
+          + " currently reachable; STORED ON lists those that have a copy.",
       "",
       "Examples:",
       "  swarmctl backup report",
@@ -36,21 +36,21 @@ final class BackupReportCommand extends SwarmCommand {
   private static final Columns<KeptBackup> BACKUPS =
       Columns.<KeptBackup>none()
           .with("SAVED", "saved", backup -> Cells.time(backup.getTimeMillis()))
-          .with("OF", "of", BackupReportCommand::subject)
+          .with("CONTENT", "of", BackupReportCommand::subject)
           .with("BYTES", "bytes", KeptBackup::getBytes)
-          .with("ON", "nodes", backup -> List.copyOf(backup.getHoldersList()))
-          .with("OPENED BY", "recipients", backup -> List.copyOf(backup.getRecipientsList()));
+          .with("STORED ON", "nodes", backup -> List.copyOf(backup.getHoldersList()))
+          .with("RECIPIENTS", "recipients", backup -> List.copyOf(backup.getRecipientsList()));
 
   private static final Columns<FormerRecipient> FORMER =
       Columns.<FormerRecipient>none()
           .with("FORMER RECIPIENT", "name", FormerRecipient::getName)
-          .with("OPENS BACKUPS UNTIL", "until", former -> Cells.time(former.getUntilMillis()));
+          .with("NEWEST READABLE BACKUP", "until", former -> Cells.time(former.getUntilMillis()));
 
   private static final Columns<DamagedBackup> DAMAGED =
       Columns.<DamagedBackup>none()
           .with("DAMAGED BACKUP", "name", DamagedBackup::getName)
-          .with("ON", "nodes", backup -> List.copyOf(backup.getHoldersList()))
-          .with("WHY", "why", DamagedBackup::getFailure);
+          .with("STORED ON", "nodes", backup -> List.copyOf(backup.getHoldersList()))
+          .with("ERROR", "why", DamagedBackup::getFailure);
 
   private static String subject(KeptBackup backup) {
     return backup.getNode().isEmpty()

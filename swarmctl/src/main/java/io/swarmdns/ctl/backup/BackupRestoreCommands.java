@@ -261,7 +261,7 @@ final class BackupRestoreCommands {
             .with("NODE", "node", BackupDrill::getNode)
             .with("GROUPS", "groups", BackupDrill::getGroups)
             .with("ZONES", "zones", BackupDrill::getZones)
-            .with("EDITS UNTIL", "editsUntil", drill -> Cells.time(drill.getUntilMillis()))
+            .with("RESTORED UP TO", "editsUntil", drill -> Cells.time(drill.getUntilMillis()))
             .with("OUTCOME", "outcome", Drill::outcome);
 
     @Mixin private final BackupKeyOption key = new BackupKeyOption();

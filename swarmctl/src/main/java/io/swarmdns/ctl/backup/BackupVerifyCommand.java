@@ -64,7 +64,7 @@ final class BackupVerifyCommand implements Callable<Integer> {
           .with("ZONES", "zones", PointResult::zones)
           .with("BYTES", "bytes", PointResult::bytes)
           .with("STATE", "state", PointResult::state)
-          .with("EDITS UNTIL", "editsUntil", result -> Cells.time(result.editsMillis()));
+          .with("JOURNAL UNTIL", "editsUntil", result -> Cells.time(result.editsMillis()));
 
   @Spec private CommandSpec spec = CommandSpec.create();
 

@@ -4,6 +4,7 @@ import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.connect.ClusterClient;
+import io.swarmdns.ctl.output.Plural;
 import io.swarmdns.ctl.output.Terminal;
 import io.swarmdns.proto.BatchItem;
 import io.swarmdns.proto.BatchRequest;
@@ -185,7 +186,7 @@ public final class BatchRunner<T> {
       if (System.nanoTime() - lastReportNanos > INTERVAL_NANOS) {
         lastReportNanos = System.nanoTime();
         terminal.out().flush();
-        terminal.err().printf("swarmctl: %,d of %,d zones %s%n", count, total, done);
+        terminal.err().printf("swarmctl: %,d of %s %s%n", count, Plural.of(total, "zone"), done);
       }
     }
 
@@ -193,9 +194,9 @@ public final class BatchRunner<T> {
       terminal
           .err()
           .printf(
-              "swarmctl: stopped after %,d of %,d zones, although a few more may have"
+              "swarmctl: stopped after %,d of %s, although a few more may have"
                   + " been processed; repeat the command to process the rest%n",
-              count, total);
+              count, Plural.of(total, "zone"));
     }
   }
 }

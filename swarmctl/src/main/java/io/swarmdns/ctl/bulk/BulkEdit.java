@@ -10,6 +10,7 @@ import io.swarmdns.ctl.edit.SubmissionResult;
 import io.swarmdns.ctl.edit.ZoneChangePlan;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.output.Plural;
 import io.swarmdns.proto.BatchItem;
 import io.swarmdns.proto.BatchResult;
 import io.swarmdns.proto.Changeset;
@@ -64,9 +65,12 @@ public record BulkEdit(CommandSession session, EditOptions options, YesOption ye
     var first =
         edits.stream().limit(LISTED_ZONES_MAX).map(BulkEdit::zone).collect(Collectors.joining(" "));
     var question =
-        "%s %,d zones: %s%s?"
+        "%s %s: %s%s?"
             .formatted(
-                verb, edits.size(), first, edits.size() > LISTED_ZONES_MAX ? " and others" : "");
+                verb,
+                Plural.of(edits.size(), "zone"),
+                first,
+                edits.size() > LISTED_ZONES_MAX ? " and others" : "");
     if (!options.dryRun() && !session.confirmed(question, yes)) {
       return ExitCode.FAILED;
     }

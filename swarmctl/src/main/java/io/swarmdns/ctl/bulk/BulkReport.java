@@ -4,6 +4,7 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.JsonOutput;
+import io.swarmdns.ctl.output.Plural;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
@@ -87,7 +88,9 @@ public final class BulkReport {
 
   /// Returns a summary such as "9 zones done, 1 not completed".
   public static String summary(String what, long done, long others) {
-    return "%,d %s %s".formatted(done, done == 1 ? "zone" : "zones", what)
+    return Plural.of(done, "zone")
+        + " "
+        + what
         + (others == 0 ? "" : ", %,d not completed".formatted(others));
   }
 }

@@ -58,8 +58,8 @@ public final class CatalogCommand extends CommandGroup {
       description = "Lists the catalog zones that the cluster consumes or produces.",
       footer = {
         "",
-        "LISTS is \"zones for here\" for a consumed catalog and \"zones from here\" for"
-            + " a produced one. WAITING is the number of member zones that were removed from"
+        "ROLE shows whether the cluster is the producer or a consumer of the catalog."
+            + " PENDING REMOVALS is the number of member zones that were removed from"
             + " the catalog and will be deleted only after swarmctl catalog confirm.",
         "",
         "Example:",
@@ -77,9 +77,9 @@ public final class CatalogCommand extends CommandGroup {
           "Shows the status of a catalog zone, including member zones that could not be added.",
       footer = {
         "",
-        "BY SERIAL is the serial of the catalog version that the status refers"
-            + " to. NOT HAD lists the first few warnings about member zones, and"
-            + " NOT HAD IN ALL is the total number of warnings. ONLY BELOW lists"
+        "SERIAL is the serial of the catalog version that the status refers"
+            + " to. WARNINGS lists the first few warnings about member zones, and"
+            + " TOTAL WARNINGS counts all of them. LIMITED TO lists"
             + " the zones to which a produced catalog is restricted.",
         "",
         "Example:",
@@ -245,7 +245,7 @@ public final class CatalogCommand extends CommandGroup {
     private static final Columns<CatalogTemplateSetting> COLUMNS =
         Columns.<CatalogTemplateSetting>none()
             .with("TEMPLATE", "name", CatalogTemplateSetting::getName)
-            .with("FROM", "from", Template::from)
+            .with("PRIMARY", "from", Template::from)
             .with("KEY", "key", setting -> Cells.orNull(setting.getTemplate().getKey()))
             .with("GROUP", "group", Template::group);
 
@@ -329,15 +329,15 @@ public final class CatalogCommand extends CommandGroup {
     static final Columns<CatalogInfo> COLUMNS =
         Columns.<CatalogInfo>none()
             .with("CATALOG", "catalog", CatalogInfo::getOrigin)
-            .with(
-                "LISTS", "lists", info -> info.hasOffered() ? "zones from here" : "zones for here")
-            .with("FROM", "from", info -> orNull(info.getSource().getAddressesList()))
+            .withText("ROLE", info -> info.hasOffered() ? "producer" : "consumer")
+            .withJson("lists", info -> info.hasOffered() ? "zones from here" : "zones for here")
+            .with("PRIMARY", "from", info -> orNull(info.getSource().getAddressesList()))
             .with("ZONES", "zones", CatalogColumns::zones)
-            .with("WAITING", "removals_waiting", CatalogColumns::waiting)
+            .with("PENDING REMOVALS", "removals_waiting", CatalogColumns::waiting)
             .with("PROBLEM", "problem", CatalogColumns::problem)
             .withDetail("KEY", "key", info -> Cells.orNull(info.getSource().getKey()))
             .withDetail(
-                "ONLY BELOW", "only_below", info -> orNull(info.getOffered().getZonesList()))
+                "LIMITED TO", "only_below", info -> orNull(info.getOffered().getZonesList()))
             .withDetail(
                 "ONLY BY METADATA",
                 "by_metadata",
@@ -346,9 +346,10 @@ public final class CatalogCommand extends CommandGroup {
                 "PRIVATE ZONES",
                 "include_private",
                 info -> info.getOffered().getIncludePrivate() ? true : null)
-            .withDetail("BY SERIAL", "serial", CatalogColumns::serial)
-            .withDetail("NOT HAD", "warnings", info -> orNull(info.getStanding().getWarningsList()))
-            .withDetail("NOT HAD IN ALL", "warning_count", CatalogColumns::warningCount);
+            .withDetail("SERIAL", "serial", CatalogColumns::serial)
+            .withDetail(
+                "WARNINGS", "warnings", info -> orNull(info.getStanding().getWarningsList()))
+            .withDetail("TOTAL WARNINGS", "warning_count", CatalogColumns::warningCount);
 
     private CatalogColumns() {}
 

@@ -48,7 +48,7 @@ public final class CertificateCommand extends CommandGroup {
           .with("CA", "directory", status -> Cells.orNull(status.getDirectory()))
           .with("ISSUED FOR", "issued_names", status -> List.copyOf(status.getIssuedNamesList()))
           .with("EXPIRES", "expires", status -> Cells.time(status.getExpiresMillis()))
-          .with("ORDERING", "ordering", TlsCertificateStatus::getOrdering)
+          .with("ORDER DUE", "ordering", TlsCertificateStatus::getOrdering)
           .with("NEXT ORDER", "next_order", status -> Cells.time(status.getDueMillis()))
           .with("FAILURE", "failure", status -> Cells.orNull(status.getFailure()));
 

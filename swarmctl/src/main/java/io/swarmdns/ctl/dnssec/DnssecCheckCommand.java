@@ -28,6 +28,8 @@ import picocli.CommandLine.Option;
           + " of more than 5,000 RRsets, the cryptographic verification covers a sample;"
           + " all other checks cover every RRset.",
       "",
+      "This command checks only DNSSEC. For the other problems of a zone, use swarmctl zone check.",
+      "",
       "Examples:",
       "  swarmctl dnssec check example.org",
       "  swarmctl dnssec check example.org --ds \"$(dig +short DS example.org)\""
@@ -40,7 +42,7 @@ final class DnssecCheckCommand extends SwarmCommand {
           .with(
               "CHAIN OF TRUST", "chain_of_trust", check -> Cells.enumText(check.getChainOfTrust()))
           .with("RRSETS", "rrsets", SigningCheck::getRrsets)
-          .with("VERIFIED", "verified_rrsets", SigningCheck::getVerifiedRrsets)
+          .with("VERIFIED RRSETS", "verified_rrsets", SigningCheck::getVerifiedRrsets)
           .withDetail(
               "PROBLEMS",
               "problems",

@@ -6,6 +6,7 @@ import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.output.Plural;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.ListSigningRequest;
 import io.swarmdns.proto.RollKeysRequest;
@@ -60,9 +61,9 @@ public final class DnssecCommand extends CommandGroup {
       footer = {
         "",
         "VALID UNTIL is the time at which the zone would fail validation if its"
-            + " signatures were no longer renewed. During a key rollover, KEYS AT shows"
+            + " signatures were no longer renewed. During a key rollover, SERVED KEYS shows"
             + " the DNSKEY and CDS records that each node and secondary server"
-            + " serves, and BEHIND lists the servers that delay the rollover.",
+            + " serves, and LAGGING SERVERS lists the servers that delay the rollover.",
         "",
         "Examples:",
         "  swarmctl dnssec status",
@@ -92,7 +93,9 @@ public final class DnssecCommand extends CommandGroup {
       if (warned > 0) {
         var first = zones.stream().flatMap(each -> each.getWarningsList().stream()).findFirst();
         session.warn(first.orElseThrow());
-        session.warn(warned + " of the zones have warnings; see swarmctl dnssec status ZONE");
+        session.warn(
+            Plural.of(warned, "zone has", "zones have")
+                + " warnings; see swarmctl dnssec status ZONE");
       }
       return;
     }
@@ -165,8 +168,7 @@ public final class DnssecCommand extends CommandGroup {
       description = "Lists the DNSSEC keys (KSK, ZSK, CSK) of a zone and their rollover states.",
       footer = {
         "",
-        "SIGNS ZONE is the key's state as a ZSK, and AT PARENT is its"
-            + " state as a KSK; a CSK has both. The states are:",
+        "A CSK has both a ZSK STATE and a KSK STATE. The states are:",
         "  early     signs, but is not yet published (start of an algorithm rollover)",
         "  coming    published, so that resolvers can cache it before it is used",
         "  wanted    waiting for its DS record in the parent zone",

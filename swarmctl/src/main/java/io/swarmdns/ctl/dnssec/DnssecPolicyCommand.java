@@ -43,16 +43,15 @@ final class DnssecPolicyCommand extends SwarmCommand {
       Columns.<SigningPolicySetting>none()
           .with("POLICY", "name", SigningPolicySetting::getName)
           .with("ALGORITHM", "algorithm", each -> orNull(each.getPolicy().getAlgorithm()))
-          .with("TWO KEYS", "two_keys", each -> each.getPolicy().getTwoKeys())
+          .with("SEPARATE KSK", "two_keys", each -> each.getPolicy().getTwoKeys())
           .with("DENIAL", "denial", each -> Cells.enumText(each.getPolicy().getDenial()))
           .with("ZSK DAYS", "zsk_days", each -> orNull(each.getPolicy().getZoneKeyDays()))
           .with("KSK DAYS", "ksk_days", each -> orNull(each.getPolicy().getEntryKeyDays()))
-          .with("PARENTS", "parents", each -> List.copyOf(each.getPolicy().getParentsList()))
-          .withDetail(
-              "KEYS IN DEVICE", "device", each -> each.getPolicy().getDevice() ? true : null)
+          .with("PARENT SERVERS", "parents", each -> List.copyOf(each.getPolicy().getParentsList()))
+          .withDetail("KEYS IN HSM", "device", each -> each.getPolicy().getDevice() ? true : null)
           .withDetail("DNSKEY TTL", "key_ttl", each -> orNull(each.getPolicy().getKeyTtlSeconds()))
           .withDetail(
-              "PROPAGATION", "propagation", each -> orNull(each.getPolicy().getSpreadSeconds()))
+              "PROPAGATION (S)", "propagation", each -> orNull(each.getPolicy().getSpreadSeconds()))
           .withDetail(
               "SIGNATURE DAYS",
               "signature_days",

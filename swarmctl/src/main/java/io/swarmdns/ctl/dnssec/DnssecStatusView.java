@@ -19,8 +19,8 @@ public final class DnssecStatusView {
   static final Columns<ZoneSigning> ZONES =
       Columns.<ZoneSigning>none()
           .with("ZONE", "origin", ZoneSigning::getOrigin)
-          .with("NEXT", "next", zone -> Cells.orNull(zone.getNext()))
-          .with("AT", "next_at", zone -> Cells.time(zone.getNextMillis()))
+          .with("NEXT STEP", "next", zone -> Cells.orNull(zone.getNext()))
+          .with("DUE", "next_at", zone -> Cells.time(zone.getNextMillis()))
           .with("POLICY", "policy", zone -> Cells.orNull(zone.getPolicy()))
           .withDetail("MANUAL KEYS", "manual_keys", zone -> zone.getManual() ? true : null)
           .withDetail("VALID UNTIL", "valid_until", zone -> Cells.time(zone.getValidMillis()))
@@ -28,7 +28,7 @@ public final class DnssecStatusView {
               "KSK SIGNED UNTIL",
               "ksk_signed_until",
               zone -> Cells.time(zone.getOfflineUntilMillis()))
-          .withDetail("ENDING", "ending", zone -> zone.getEnding() ? true : null)
+          .withDetail("BEING UNSIGNED", "ending", zone -> zone.getEnding() ? true : null)
           .withDetail(
               "KEYS",
               "key_tags",
@@ -51,15 +51,15 @@ public final class DnssecStatusView {
               "DS FOR PARENT",
               "delegation",
               zone -> zone.getDelegationCount() == 0 ? null : List.copyOf(zone.getDelegationList()))
-          .withDetail("KEYS AT", "servers", DnssecStatusView::servers)
-          .withDetail("BEHIND", "behind", DnssecStatusView::laggingServers);
+          .withDetail("SERVED KEYS", "servers", DnssecStatusView::servers)
+          .withDetail("LAGGING SERVERS", "behind", DnssecStatusView::laggingServers);
 
   static final Columns<ZoneKeyInfo> KEYS =
       Columns.<ZoneKeyInfo>none()
           .with("TAG", "tag", ZoneKeyInfo::getTag)
           .with("ALGORITHM", "algorithm", ZoneKeyInfo::getAlgorithm)
-          .with("SIGNS ZONE", "zone", key -> Cells.orNull(keyState(key.getZone())))
-          .with("AT PARENT", "entry", key -> Cells.orNull(keyState(key.getEntry())))
+          .with("ZSK STATE", "zone", key -> Cells.orNull(keyState(key.getZone())))
+          .with("KSK STATE", "entry", key -> Cells.orNull(keyState(key.getEntry())))
           .with("CREATED", "created", key -> Cells.time(key.getCreatedMillis()))
           .withDetail(
               "ACTIVE", "active", key -> key.hasManual() ? key.getManual().getActive() : null)
@@ -68,7 +68,7 @@ public final class DnssecStatusView {
               "published",
               key -> key.hasManual() ? key.getManual().getPublished() : null)
           .withDetail("OFFLINE", "offline", key -> key.getOffline() ? true : null)
-          .withDetail("IN DEVICE", "device_key", key -> Cells.orNull(key.getDeviceKey()))
+          .withDetail("HSM KEY", "device_key", key -> Cells.orNull(key.getDeviceKey()))
           .withDetail("DNSKEY", "dnskey", ZoneKeyInfo::getDnskey)
           .withDetail("DS", "ds", ZoneKeyInfo::getDs);
 

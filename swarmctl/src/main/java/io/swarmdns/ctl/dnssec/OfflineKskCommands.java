@@ -57,8 +57,8 @@ final class OfflineKskCommands {
     private static final Columns<SignatureText> COLUMNS =
         Columns.<SignatureText>none()
             .with("ZONE", "origin", SignatureText::getOrigin)
-            .with("SIGNS UNTIL", "until", text -> Cells.time(text.getUntilMillis()))
-            .with("SUM", "sum", SignatureText::getSum);
+            .with("COVERS UNTIL", "until", text -> Cells.time(text.getUntilMillis()))
+            .with("CHECKSUM", "sum", SignatureText::getSum);
 
     @Mixin private ZoneArgument zone = new ZoneArgument();
 
@@ -106,7 +106,7 @@ final class OfflineKskCommands {
       versionProvider = SwarmctlVersion.class,
       footer = {
         "",
-        "Check that the printed sum equals the SUM that swarmctl dnssec request"
+        "Check that the printed checksum equals the CHECKSUM that swarmctl dnssec request"
             + " printed; this proves that the keys in the request were not altered."
             + " KSK is a BIND K*.private file or a Knot DNS PEM file.",
         "",
@@ -210,7 +210,7 @@ final class OfflineKskCommands {
     private static void show(PrintWriter out, KeyRequest request, ZoneId zone) {
       out.println("zone:      " + zone);
       out.println("until:     " + Instant.ofEpochSecond(request.untilSeconds()));
-      out.println("sum:       " + RequestText.sum(request, zone.view()));
+      out.println("checksum:  " + RequestText.sum(request, zone.view()));
     }
   }
 

@@ -3,6 +3,7 @@ package io.swarmdns.ctl.edit;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.connect.Backoff;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.output.Plural;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.proto.Committed;
 import io.swarmdns.proto.DiffRequest;
@@ -85,8 +86,8 @@ public record EditDiffPrinter(CommandSession session) {
     shown.stream().limit(LINES_MAX).map(session.colours()::ofDiff).forEach(err::println);
     if (shown.size() > LINES_MAX) {
       err.printf(
-          "... and %,d more lines; to see all of them: swarmctl zone diff %s%n",
-          shown.size() - LINES_MAX, origin);
+          "... and %s; to see all of them: swarmctl zone diff %s%n",
+          Plural.of(shown.size() - LINES_MAX, "more line"), origin);
     }
     if (!shown.isEmpty()) {
       showUndo(origin, summary);

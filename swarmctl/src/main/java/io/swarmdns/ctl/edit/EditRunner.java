@@ -5,6 +5,7 @@ import io.swarmdns.ctl.connect.DiagnosticList;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.JsonOutput;
+import io.swarmdns.ctl.output.Plural;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.proto.BatchResult;
 import io.swarmdns.proto.Changeset;
@@ -249,8 +250,8 @@ public final class EditRunner implements EditSubmitter.Listener {
         progress.getBytesToReplicate() > 0
             ? "replicated %,d of %,d bytes"
                 .formatted(progress.getBytesReplicated(), progress.getBytesToReplicate())
-            : "received %,d bytes, %,d records"
-                .formatted(progress.getBytesReceived(), progress.getRecords());
+            : "received %,d bytes, %s"
+                .formatted(progress.getBytesReceived(), Plural.of(progress.getRecords(), "record"));
     session.terminal().err().print("\r" + line + "\u001b[K\r");
     session.terminal().err().flush();
   }

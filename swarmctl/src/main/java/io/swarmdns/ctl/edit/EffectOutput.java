@@ -3,6 +3,7 @@ package io.swarmdns.ctl.edit;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.output.JsonOutput;
+import io.swarmdns.ctl.output.Plural;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.proto.AnswerEffect;
 import io.swarmdns.proto.ChangeEffects;
@@ -28,10 +29,13 @@ record EffectOutput(ChangeEffects effects) {
     altered.stream().limit(LINES_MAX).forEach(each -> lines.add("effect: " + each.getText()));
     if (altered.size() > LINES_MAX) {
       lines.add(
-          "effect: %s%d more answers change; -o json lists more of them"
+          "effect: %s%s; -o json lists more of them"
               .formatted(
                   effects.getMore() ? "at least " : "",
-                  Math.max(altered.size(), effects.getLostAnswers()) - LINES_MAX));
+                  Plural.of(
+                      Math.max(altered.size(), effects.getLostAnswers()) - LINES_MAX,
+                      "more answer changes",
+                      "more answers change")));
     }
     if (effects.getAnswersCount() > 0) {
       lines.add(

@@ -5,6 +5,7 @@ import io.swarmdns.ctl.connect.ResponseIterator;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.JsonOutput;
+import io.swarmdns.ctl.output.Plural;
 import io.swarmdns.proto.BatchResult;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PlanSummary;
@@ -100,11 +101,9 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
           + (summary.getContradictedRrsets() > 0 ? ", but dynamic RRsets differ from the file" : "")
           + (summary.getDeferredRrsets() > 0 ? ", but timed changes defer a part of the file" : "");
     }
-    long added = summary.getRecordsAdded();
     String counts =
         ": "
-            + grouped(added)
-            + (added == 1 ? " record" : " records")
+            + Plural.of(summary.getRecordsAdded(), "record")
             + " added, "
             + grouped(summary.getRecordsRemoved())
             + " removed";
@@ -113,8 +112,8 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
     }
     long to = Integer.toUnsignedLong(summary.getToSerial());
     if (!summary.getZoneIsNew() && to == 0) {
-      return "%s is deleted, along with its %,d records"
-          .formatted(summary.getOrigin(), summary.getRecordsRemoved());
+      return "%s is deleted, along with its %s"
+          .formatted(summary.getOrigin(), Plural.of(summary.getRecordsRemoved(), "record"));
     }
     return summary.getZoneIsNew()
         ? summary.getOrigin() + " is new, serial " + to + counts

@@ -8,6 +8,7 @@ import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.output.Columns;
+import io.swarmdns.ctl.output.Plural;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.typed.NameArguments;
 import io.swarmdns.ctl.typed.ZoneOrigins;
@@ -159,7 +160,7 @@ public final class GrantCommands {
         "",
         "A transfer or update that matches no grant is denied. A NOTIFY"
             + " is accepted from the zone's primary servers without a grant."
-            + " MAY is yes for a grant and no for an exception. An entry without a number comes from"
+            + " ALLOW is yes for a grant and no for an exception. An entry without a number comes from"
             + " zone metadata, such as ALLOW-AXFR-FROM. It applies to exactly that zone, and is changed through the HTTP API.",
         "",
         "Example:",
@@ -169,9 +170,9 @@ public final class GrantCommands {
     static final Columns<GrantInfo> COLUMNS =
         Columns.<GrantInfo>none()
             .with("NUMBER", "number", grant -> grant.getNumber() == 0 ? null : grant.getNumber())
-            .with("MAY", "may", grant -> !grant.getGrant().getException())
+            .with("ALLOW", "may", grant -> !grant.getGrant().getException())
             .with(
-                "DO",
+                "OPERATIONS",
                 "verbs",
                 grant -> grant.getGrant().getVerbsList().stream().map(Cells::enumText).toList())
             .withTableOnly("ZONES", grant -> zones(grant.getGrant()))
@@ -184,11 +185,9 @@ public final class GrantCommands {
             .withTableOnly("NAMES", grant -> names(grant.getGrant()))
             .withTableOnly("TYPES", grant -> types(grant.getGrant()))
             .withDetail("NAMES", "names", grant -> List.copyOf(grant.getGrant().getNamesList()))
-            .withDetail(
-                "NAMES AND BELOW", "below", grant -> List.copyOf(grant.getGrant().getTreesList()))
-            .withDetail("KEY'S NAME", "self", grant -> orNull(grant.getGrant().getKeyName()))
-            .withDetail(
-                "KEY'S AND BELOW", "self_below", grant -> orNull(grant.getGrant().getKeyTree()))
+            .withDetail("SUBTREES", "below", grant -> List.copyOf(grant.getGrant().getTreesList()))
+            .withDetail("KEY NAME", "self", grant -> orNull(grant.getGrant().getKeyName()))
+            .withDetail("KEY SUBTREE", "self_below", grant -> orNull(grant.getGrant().getKeyTree()))
             .withDetail("TYPES", "types", grant -> List.copyOf(grant.getGrant().getTypesList()))
             .withDetail(
                 "PRIVATE ZONES",
@@ -244,8 +243,11 @@ public final class GrantCommands {
               .toList());
       if (reply.getMetadataGrantsOmitted() > 0) {
         session.warn(
-            reply.getMetadataGrantsOmitted()
-                + " more entries from zone metadata are not shown; test a zone with swarmctl may");
+            Plural.of(
+                    reply.getMetadataGrantsOmitted(),
+                    "more entry from zone metadata is",
+                    "more entries from zone metadata are")
+                + " not shown; test a zone with swarmctl may");
       }
       return ExitCode.DONE;
     }

@@ -7,6 +7,7 @@ import io.swarmdns.ctl.connect.Backoff;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
+import io.swarmdns.ctl.output.Plural;
 import io.swarmdns.proto.GroupInfo;
 import io.swarmdns.proto.GroupNode;
 import io.swarmdns.proto.ListGroupsReply;
@@ -70,9 +71,11 @@ public final class GroupCommand extends CommandGroup {
     var reply = session.cluster().call(admin -> admin.listGroups(request));
     session.list(columns, "groups", "no groups", reply.getGroupsList());
     session.print(
-        reply.getGroupsForNewZones() == 0
-            ? "new zones are placed on every node"
-            : "new zones are placed in groups 1 to " + reply.getGroupsForNewZones());
+        switch (reply.getGroupsForNewZones()) {
+          case 0 -> "new zones are placed on every node";
+          case 1 -> "new zones are placed in group 1";
+          default -> "new zones are placed in groups 1 to " + reply.getGroupsForNewZones();
+        });
     if (reply.getUncountedNodesCount() > 0) {
       session.print(
           "QUERIES omits the nodes that reported no statistics: "
@@ -140,11 +143,8 @@ public final class GroupCommand extends CommandGroup {
       session.done(
           groups == 0
               ? "new zones are placed on every node"
-              : "new zones are placed in "
-                  + groups
-                  + " groups of "
-                  + copies
-                  + " primary nodes each; see swarmctl group list");
+              : "new zones are placed in %s, with %s per group; see swarmctl group list"
+                  .formatted(Plural.of(groups, "group"), Plural.of(copies, "primary node")));
       return ExitCode.DONE;
     }
 
@@ -161,8 +161,8 @@ public final class GroupCommand extends CommandGroup {
               .await(() -> reportAvailable(session, reported), count -> count >= groups)
           < groups) {
         throw CommandFailure.failed(
-            (groups - reported.size())
-                + " placement groups are still not available after "
+            Plural.of(groups - reported.size(), "placement group is", "placement groups are")
+                + " still not available after "
                 + WAIT_MAX.toMinutes()
                 + " minutes; see swarmctl group list and swarmctl status");
       }

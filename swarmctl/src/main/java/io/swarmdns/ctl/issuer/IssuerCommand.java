@@ -53,8 +53,8 @@ public final class IssuerCommand extends CommandGroup {
               + " who would be affected by replacing it.",
       footer = {
         "",
-        "FORMER AT lists the nodes that still have a certificate from a"
-            + " previous issuer, or that have not reported theirs. UNKNOWN lists"
+        "NOT RENEWED lists the nodes that still have a certificate from a"
+            + " previous issuer, or that have not reported theirs. UNKNOWN KEYS lists"
             + " the nodes and administrators whose public keys the cluster has"
             + " not recorded; replacing the issuer would lock them out.",
         "",
@@ -65,10 +65,10 @@ public final class IssuerCommand extends CommandGroup {
     static final Columns<IssuerStatus> COLUMNS =
         Columns.<IssuerStatus>none()
             .with("NAME", "name", IssuerStatus::getName)
-            .with("BEGINS", "begins", issuer -> Cells.time(issuer.getBeginMillis()))
-            .with("ENDS", "ends", issuer -> Cells.time(issuer.getEndMillis()))
-            .with("FORMER AT", "former_at", issuer -> List.copyOf(issuer.getFormerAtList()))
-            .with("UNKNOWN", "unknown", issuer -> List.copyOf(issuer.getUnknownList()))
+            .with("NOT BEFORE", "begins", issuer -> Cells.time(issuer.getBeginMillis()))
+            .with("NOT AFTER", "ends", issuer -> Cells.time(issuer.getEndMillis()))
+            .with("NOT RENEWED", "former_at", issuer -> List.copyOf(issuer.getFormerAtList()))
+            .with("UNKNOWN KEYS", "unknown", issuer -> List.copyOf(issuer.getUnknownList()))
             .with(
                 "BACKUP SIGNERS",
                 "backup_signers",

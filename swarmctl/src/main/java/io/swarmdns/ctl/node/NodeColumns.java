@@ -26,7 +26,7 @@ public final class NodeColumns {
           .with("LAG", "lag", NodeColumns::lag)
           .with("ALIVE", "alive", row -> alive(row.node()))
           .with(
-              "HEARD",
+              "LAST CONTACT",
               "last_heard",
               row ->
                   (row.node().getNeverHeard() ? "> " : "")
@@ -35,12 +35,16 @@ public final class NodeColumns {
           .withDetail(
               "VERSION", "version", row -> Cells.orNull(row.node().getMetadata().getVersion()))
           .withDetail(
-              "ZONE", "zone_label", row -> Cells.orNull(row.node().getMetadata().getZoneLabel()))
+              "ZONE LABEL",
+              "zone_label",
+              row -> Cells.orNull(row.node().getMetadata().getZoneLabel()))
           .withDetail("ADDRESS", "address", NodeColumns::address)
           .withDetail(
-              "DNS", "dns", row -> List.copyOf(row.node().getMetadata().getDnsAddressesList()))
+              "DNS ADDRESSES",
+              "dns",
+              row -> List.copyOf(row.node().getMetadata().getDnsAddressesList()))
           .withDetail("CORES", "cores", row -> row.node().getMetadata().getCores())
-          .withDetail("MEMORY MIB", "memory_mib", row -> row.node().getMetadata().getMemoryMib());
+          .withDetail("MEMORY (MIB)", "memory_mib", row -> row.node().getMetadata().getMemoryMib());
 
   private NodeColumns() {}
 

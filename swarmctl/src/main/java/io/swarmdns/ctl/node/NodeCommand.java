@@ -42,7 +42,7 @@ public final class NodeCommand extends CommandGroup {
         "",
         "APPLIED is the index of the last entry of the replicated log that the node has"
             + " applied, and LAG is the number of committed entries that it has not"
-            + " applied yet. HEARD is the time since the last contact with the node.",
+            + " applied yet. LAST CONTACT is the time since the last contact with the node.",
         "",
         "Example:",
         "  swarmctl node list"

@@ -21,7 +21,9 @@ public final class Columns<T> {
   private enum Visibility {
     EVERYWHERE,
     NOT_IN_TABLES,
-    IN_TABLES
+    IN_TABLES,
+    IN_TEXT,
+    IN_JSON
   }
 
   private record Column<T>(
@@ -56,6 +58,17 @@ public final class Columns<T> {
   /// another column.
   public Columns<T> withTableOnly(String title, Function<T, @Nullable Object> value) {
     return plus(new Column<>(title, "", value, Visibility.IN_TABLES));
+  }
+
+  /// Returns a copy with an additional column that appears in tables and in the detail view, but
+  /// not in JSON. Together with [#withJson], it rewords a value that must stay the same in JSON.
+  public Columns<T> withText(String title, Function<T, @Nullable Object> value) {
+    return plus(new Column<>(title, "", value, Visibility.IN_TEXT));
+  }
+
+  /// Returns a copy with an additional field that appears only in JSON.
+  public Columns<T> withJson(String key, Function<T, @Nullable Object> value) {
+    return plus(new Column<>("", key, value, Visibility.IN_JSON));
   }
 
   private Columns<T> plus(Column<T> column) {
@@ -97,18 +110,22 @@ public final class Columns<T> {
   }
 
   private Stream<Column<T>> inTable() {
-    return columns.stream().filter(column -> column.visibility() != Visibility.NOT_IN_TABLES);
+    return without(Visibility.NOT_IN_TABLES, Visibility.IN_JSON);
   }
 
   private List<Column<T>> inDetails() {
-    return columns.stream().filter(column -> column.visibility() != Visibility.IN_TABLES).toList();
+    return without(Visibility.IN_TABLES, Visibility.IN_JSON).toList();
+  }
+
+  private Stream<Column<T>> without(Visibility first, Visibility second) {
+    return columns.stream()
+        .filter(column -> column.visibility() != first && column.visibility() != second);
   }
 
   /// Writes the fields of an item into a JSON object that the caller has opened.
   public void fields(JsonOutput json, T item) {
-    for (Column<T> column : inDetails()) {
-      json.field(column.key(), column.value().apply(item));
-    }
+    without(Visibility.IN_TABLES, Visibility.IN_TEXT)
+        .forEach(column -> json.field(column.key(), column.value().apply(item)));
   }
 
   /// Prints the detail view of an item: one title and value per line. Empty values are omitted.

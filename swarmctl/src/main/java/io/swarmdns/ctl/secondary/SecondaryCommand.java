@@ -50,8 +50,8 @@ public final class SecondaryCommand extends CommandGroup {
             + " serial of some zones), ahead (the server has a higher serial than the"
             + " cluster, and does not transfer changes), silent (the server does not respond),"
             + " or empty if"
-            + " no NOTIFY has been sent to it yet. SECONDS is how long the server has"
-            + " been behind, and SUCH AS names some of the affected zones. ALSO-NOTIFY is the number of"
+            + " no NOTIFY has been sent to it yet. LAG (S) is how many seconds the server has"
+            + " been behind, and EXAMPLE ZONES names some of the affected zones. ALSO-NOTIFY is the number of"
             + " zones that list the server in their metadata.",
         "",
         "Example:",
@@ -64,13 +64,13 @@ public final class SecondaryCommand extends CommandGroup {
             .with("STATE", "state", SecondaryCommand::state)
             .with("ZONES BEHIND", "zones_behind", SecondaryStatus::getZonesBehind)
             .withDetail("ZONES AHEAD", "zones_ahead", SecondaryStatus::getZonesAhead)
-            .with("SECONDS", "behind_seconds", SecondaryCommand::behind)
-            .with("SUCH AS", "examples", status -> status.getExamplesList())
+            .with("LAG (S)", "behind_seconds", SecondaryCommand::behind)
+            .with("EXAMPLE ZONES", "examples", status -> status.getExamplesList())
             .with("KEY", "key", status -> Cells.orNull(status.getSetting().getKey()))
-            .withTableOnly("OTHER KEYS", status -> Cells.abbreviate(keyOverrides(status)))
-            .withDetail("OTHER KEYS", "key_overrides", SecondaryCommand::keyOverrides)
-            .withTableOnly("ONLY ZONES", status -> zonesCell(status.getSetting()))
-            .withDetail("ONLY ZONES", "zones", SecondaryCommand::zones)
+            .withTableOnly("KEY OVERRIDES", status -> Cells.abbreviate(keyOverrides(status)))
+            .withDetail("KEY OVERRIDES", "key_overrides", SecondaryCommand::keyOverrides)
+            .withTableOnly("LIMITED TO", status -> zonesCell(status.getSetting()))
+            .withDetail("LIMITED TO", "zones", SecondaryCommand::zones)
             .withDetail(
                 "PRIVATE ZONES",
                 "include_private",
@@ -80,7 +80,7 @@ public final class SecondaryCommand extends CommandGroup {
                 "ALSO-NOTIFY",
                 "also_notify_zones",
                 status -> status.getAlsoNotifyZones() == 0 ? null : status.getAlsoNotifyZones())
-            .withDetail("BY NS RECORDS", "of_ns_records", SecondaryStatus::getOfNsRecords);
+            .withDetail("FROM NS RECORDS", "of_ns_records", SecondaryStatus::getOfNsRecords);
     var request = ListSecondariesRequest.getDefaultInstance();
     var reply = session.cluster().call(admin -> admin.listSecondaries(request));
     session.list(

@@ -9,6 +9,7 @@ import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.JsonOutput;
+import io.swarmdns.ctl.output.Plural;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.proto.ResponseCounts;
 import io.swarmdns.proto.StatisticsRequest;
@@ -115,11 +116,10 @@ public final class StatsCommand extends SwarmCommand {
 
   private static void print(CommandSession session, TrafficStatistics reply) {
     session.print(
-        "%s: %,d %s since %s"
+        "%s: %s since %s"
             .formatted(
                 reply.getOrigin().isEmpty() ? "cluster" : Printable.of(reply.getOrigin()),
-                reply.getQueries(),
-                reply.getQueries() == 1 ? "query" : "queries",
+                Plural.of(reply.getQueries(), "query", "queries"),
                 Columns.text(Cells.time(reply.getSinceMillis()))));
     var responses = new ArrayList<TopEntry>();
     reply

@@ -7,6 +7,7 @@ import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.output.Columns;
+import io.swarmdns.ctl.output.Plural;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.LiveQuery;
@@ -74,8 +75,8 @@ public final class TailCommand extends SwarmCommand {
       left -= reply.getQueriesCount();
       if (reply.getSkipped() > 0) {
         session.warn(
-            "%,d queries were skipped; select fewer with a zone or --client"
-                .formatted(reply.getSkipped()));
+            Plural.of(reply.getSkipped(), "query was", "queries were")
+                + " skipped; select fewer with a zone or --client");
       }
       if (!missing.containsAll(reply.getMissingNodesList())) {
         session.warn(

@@ -34,7 +34,7 @@ abstract class DrainCommand extends SwarmCommand {
           .with("NODE", "node", drain -> Cells.orNull(drain.getNode()))
           .with("SINCE", "since", drain -> Cells.time(drain.getSinceMillis()))
           .with("UNTIL", "until", drain -> Cells.time(drain.getUntilMillis()))
-          .with("BY", "author", TargetDrain::getAuthor)
+          .with("AUTHOR", "author", TargetDrain::getAuthor)
           .with("REASON", "reason", TargetDrain::getReason);
 
   /// The levels, spelled as on the command line.

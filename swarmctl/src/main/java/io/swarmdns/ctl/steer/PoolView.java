@@ -48,7 +48,8 @@ final class PoolView {
 
   private static final Columns<Row> TARGET =
       withTarget(Columns.none())
-          .with("CHECKED AT", "check_address", row -> Cells.orNull(row.target.getCheckAddress()));
+          .with(
+              "CHECK ADDRESS", "check_address", row -> Cells.orNull(row.target.getCheckAddress()));
 
   private static final Columns<Row> LIST =
       withTarget(
@@ -74,7 +75,7 @@ final class PoolView {
       Columns.<TransitionRow>none()
           .with("TIME", "time", row -> Cells.time(row.transition.getTimeMillis()))
           .withTableOnly("TARGET", TransitionRow::target)
-          .with("BECAME", "state", row -> upOrDown(row.transition.getUp()))
+          .with("NEW STATE", "state", row -> upOrDown(row.transition.getUp()))
           .with("ERROR", "error", row -> Cells.orNull(row.transition.getError()));
 
   private PoolView() {}

@@ -38,7 +38,7 @@ public final class AuditCommand extends SwarmCommand {
           .with("TIME", "time", entry -> Cells.time(entry.getTimeMillis()))
           .with("AUTHOR", "author", AuditEntry::getAuthor)
           .with("NODE", "node", entry -> Cells.orNull(entry.getNode()))
-          .with("WHAT", "what", AuditCommand::what)
+          .with("CHANGE", "what", AuditCommand::what)
           .with("COMMENT", "comment", entry -> Cells.orNull(entry.getComment()))
           .withDetail(
               "ZONES",
@@ -46,7 +46,7 @@ public final class AuditCommand extends SwarmCommand {
               entry -> entry.getZonesList().stream().map(AuditedZone::getOrigin).toList())
           .withDetail("GROUP", "group", AuditEntry::getGroup)
           .withDetail("INDEX", "index", AuditEntry::getIndex)
-          .withDetail("REQUEST", "request_id", entry -> Cells.hex(entry.getRequestId()));
+          .withDetail("REQUEST ID", "request_id", entry -> Cells.hex(entry.getRequestId()));
 
   @Option(
       names = "--since",

@@ -5,6 +5,7 @@ import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.output.Colours;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.JsonOutput;
+import io.swarmdns.ctl.output.Plural;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.output.Terminal;
 import io.swarmdns.proto.ClusterProblem;
@@ -23,15 +24,15 @@ import java.util.Optional;
 final class ClusterStatusView {
   static final Columns<SwarmStatus> COLUMNS =
       Columns.<SwarmStatus>none()
-          .with("SWARM", "swarm", SwarmStatus::getSwarm)
-          .with("ASKED", "asked_node", SwarmStatus::getAskedNode)
+          .with("CLUSTER ID", "swarm", SwarmStatus::getSwarm)
+          .with("REPORTED BY", "asked_node", SwarmStatus::getAskedNode)
           .with("LEADER", "leader", status -> Cells.orNull(status.getLeader()))
           .with("TERM", "term", SwarmStatus::getTerm)
-          .with("COMMITTED", "committed_index", SwarmStatus::getCommittedIndex)
+          .with("COMMIT INDEX", "committed_index", SwarmStatus::getCommittedIndex)
           .with("VOTERS", "voters", ClusterStatusView::voters)
-          .with("WANTED VOTERS", "wanted_voters", SwarmStatus::getWantedVoters)
+          .with("DESIRED VOTERS", "wanted_voters", SwarmStatus::getWantedVoters)
           .with("ZONES", "zones", SwarmStatus::getZones)
-          .with("RECORDS HERE", "records", SwarmStatus::getRecords)
+          .with("LOCAL RECORDS", "records", SwarmStatus::getRecords)
           .with("EXPIRED ZONES", "expired_zones", SwarmStatus::getExpiredZones);
 
   static final Columns<JobInfo> JOBS =
@@ -124,7 +125,11 @@ final class ClusterStatusView {
     }
     if (status.getExpiredZones() > 0) {
       facts.add(
-          status.getExpiredZones() + " zones have expired, and queries for them get SERVFAIL");
+          Plural.of(
+                  status.getExpiredZones(),
+                  "zone has expired, and queries for it",
+                  "zones have expired, and queries for them")
+              + " get SERVFAIL");
     }
     status.getNodesList().stream()
         .filter(node -> node.getLiveness() == NodeStatus.Liveness.SILENT)
@@ -132,10 +137,7 @@ final class ClusterStatusView {
         .forEach(node ->
             facts.add(Printable.of(node.getMetadata().getName()) + describeSilence(node, status)));
     if (status.getWarningsCount() > 0) {
-      facts.add(
-          status.getWarningsCount() == 1
-              ? "1 warning below"
-              : status.getWarningsCount() + " warnings below");
+      facts.add(Plural.of(status.getWarningsCount(), "warning") + " below");
     }
     return String.join("; ", facts);
   }

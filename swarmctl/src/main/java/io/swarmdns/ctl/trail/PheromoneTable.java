@@ -20,17 +20,19 @@ public final class PheromoneTable {
 
   static final Columns<Row> COLUMNS =
       Columns.<Row>none()
-          .with("TO", "node", row -> row.trail().getNode())
-          .withTableOnly("TRAIL", PheromoneTable::bar)
+          .with("PEER", "node", row -> row.trail().getNode())
+          .withTableOnly("WEIGHT", PheromoneTable::bar)
           .with("DELAY MS", "expected_ms", row -> millis(row.trail().getExpectedMicros()))
           .with("NETWORK MS", "network_ms", row -> millis(row.trail().getNetworkMicros()))
-          .with("WORK MS", "service_ms", row -> millis(row.trail().getServiceMicros()))
+          .with("SERVICE MS", "service_ms", row -> millis(row.trail().getServiceMicros()))
           .with("QUEUE", "queue", row -> Math.round(row.trail().getQueue()))
-          .with("ON THE WAY", "outstanding", row -> row.trail().getOutstanding())
+          .with("IN FLIGHT", "outstanding", row -> row.trail().getOutstanding())
           .with("ANSWERS", "answers", row -> row.trail().getAnswers())
           .with("FAILURES", "failures", row -> row.trail().getFailures())
           .with("GROUPS", "groups", row -> row.trail().getGroupsList().stream().sorted().toList())
-          .with("NOTE", "note", row -> Cells.orNull(note(row.trail())));
+          .withText("NOTE", row -> note(row.trail(), "failing: temporarily not used"))
+          .withJson(
+              "note", row -> Cells.orNull(note(row.trail(), "failing: left alone for a while")));
 
   private PheromoneTable() {}
 
@@ -62,14 +64,14 @@ public final class PheromoneTable {
     return Math.round(micros / 10) / 100.0;
   }
 
-  private static String note(Trail trail) {
+  private static String note(Trail trail, String ejectedNote) {
     if (!trail.getConnected()) {
       return "not connected";
     }
     if (trail.getDraining()) {
       return "leaving";
     }
-    return trail.getEjected() ? "failing: left alone for a while" : "";
+    return trail.getEjected() ? ejectedNote : "";
   }
 
   /// Prints the table as text.

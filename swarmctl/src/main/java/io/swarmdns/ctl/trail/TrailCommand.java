@@ -27,7 +27,16 @@ public final class TrailCommand extends CommandGroup {
             + " shorter expected delay. Each response updates the weight."
             + " swarmctl watch shows the weights as they change."
       },
-      footer = {"", "Example:", "  swarmctl -s ns1.example.org:7530 trail show"})
+      footer = {
+        "",
+        "DELAY MS is the expected delay of the next relayed query. NETWORK MS is the round-trip"
+            + " time in the network, and SERVICE MS is the peer's processing time per query."
+            + " QUEUE is the estimated number of queries that wait at the peer, and IN FLIGHT is"
+            + " the number of relayed queries without a response yet.",
+        "",
+        "Example:",
+        "  swarmctl -s ns1.example.org:7530 trail show"
+      })
   void show() throws InterruptedException {
     var request = StatusRequest.getDefaultInstance();
     var status = session.cluster().call(admin -> admin.getStatus(request));

@@ -41,7 +41,10 @@ public final class ViewCommand extends CommandGroup {
           .with("VIEW", "name", info -> info.getView().getName())
           .withTableOnly("CLIENTS", info -> Cells.abbreviate(clients(info)))
           .withDetail("CLIENTS", "clients", ViewCommand::clients)
-          .with("LOCAL", "local", info -> MatchText.format(info.getView().getLocalAddressesList()))
+          .with(
+              "LOCAL ADDRESSES",
+              "local",
+              info -> MatchText.format(info.getView().getLocalAddressesList()))
           .with("INHERIT", "inherit", info -> !info.getView().getNoInherit())
           .with("ZONES", "zones", ViewInfo::getZones)
           .withTableOnly("REFERENCES", info -> Cells.abbreviate(info.getView().getReferencesList()))

@@ -59,7 +59,7 @@ public final class ApiKeyCommand extends CommandGroup {
         Columns.<ApiKey>none()
             .with("NAME", "name", ApiKey::getName)
             .with("LEVEL", "level", key -> Cells.enumText(key.getLevel()))
-            .with("FOR", "scope", ApiKeyCommand::scope)
+            .with("SCOPE", "scope", ApiKeyCommand::scope)
             .with("CREATED BY", "created_by", ApiKey::getCreatedBy)
             .with("LAST USED", "last_used", key -> Cells.time(key.getUsedMillis()))
             .with("EXPIRES", "expires", key -> Cells.time(key.getExpiresMillis()));
@@ -122,7 +122,7 @@ public final class ApiKeyCommand extends CommandGroup {
         Columns.<NewApiKey>none()
             .with("SECRET", "secret", NewApiKey::getSecret)
             .with("URL", "url", made -> Cells.orNull(made.getUrl()))
-            .with("FOR", "scope", made -> scope(made.getKey()))
+            .with("SCOPE", "scope", made -> scope(made.getKey()))
             .with("EXPIRES", "expires", made -> Cells.time(made.getKey().getExpiresMillis()));
 
     @Parameters(

@@ -17,7 +17,7 @@ public final class DeletedZoneLookup {
           .with("RECORDS", "records", zone -> zone.getRecoverable() ? zone.getRecords() : null)
           .with("GROUP", "group", zone -> Integer.toUnsignedLong(zone.getGroup()))
           .with("DELETED", "deleted", zone -> Cells.time(zone.getDeletedMillis()))
-          .with("BY", "deleted_by", DeletedZone::getDeletedBy)
+          .with("DELETED BY", "deleted_by", DeletedZone::getDeletedBy)
           .with("COMMENT", "comment", zone -> Cells.orNull(zone.getComment()));
 
   private DeletedZoneLookup() {}

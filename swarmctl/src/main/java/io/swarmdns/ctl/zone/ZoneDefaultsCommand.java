@@ -38,7 +38,7 @@ final class ZoneDefaultsCommand extends SwarmCommand {
       Columns.<ZoneDefaults>none()
           .with("NAME SERVERS", "name_servers", ZoneDefaults::getNameServersList)
           .with("CONTACT", "contact", defaults -> Cells.orNull(defaults.getContact()))
-          .with("SERIALS", "serials", defaults -> serials(defaults).name())
+          .with("SERIAL FORMAT", "serials", defaults -> serials(defaults).name())
           .with("PROTECT", "protect", ZoneDefaults::getProtect);
 
   @Option(

@@ -11,6 +11,7 @@ import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.output.Plural;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.DeletedZone;
 import io.swarmdns.proto.ZoneEdit;
@@ -95,8 +96,11 @@ final class ZoneDeletionCommands {
       var request = zone.request();
       ZoneInfo info = session.cluster().call(admin -> admin.getZone(request));
       new ChangesetCall(deletion(zone.id()), edit.level()).printEffects(session);
-      return "Delete %s with %,d records, serial %d?"
-          .formatted(zone.id(), info.getRecords(), Integer.toUnsignedLong(info.getSerial()));
+      return "Delete %s with %s, serial %d?"
+          .formatted(
+              zone.id(),
+              Plural.of(info.getRecords(), "record"),
+              Integer.toUnsignedLong(info.getSerial()));
     }
   }
 

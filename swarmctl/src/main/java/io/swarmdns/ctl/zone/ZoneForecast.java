@@ -4,6 +4,7 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.edit.ZoneFilePlan;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.output.Plural;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -65,7 +66,7 @@ record ZoneForecast(List<ZoneFilePlan> plans) {
     return Optional.of(
             String.join(", ", named)
                 + (all.size() > NAMED_MAX
-                    ? " and " + (all.size() - NAMED_MAX) + " more zones"
+                    ? " and " + Plural.of(all.size() - NAMED_MAX, "more zone")
                     : ""))
         .filter(_ -> !all.isEmpty());
   }

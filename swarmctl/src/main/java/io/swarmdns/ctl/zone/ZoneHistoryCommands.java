@@ -333,16 +333,16 @@ final class ZoneHistoryCommands {
         Columns.<HistoryEntry>none()
             .with("SERIAL", "serial", entry -> Integer.toUnsignedLong(entry.getSerial()))
             .with(
-                "BEFORE",
+                "PREVIOUS",
                 "serial_before",
                 entry ->
                     entry.getCreated() ? null : Integer.toUnsignedLong(entry.getSerialBefore()))
             .with("TIME", "time", entry -> Cells.time(entry.getTimeMillis()))
             .with("AUTHOR", "author", HistoryEntry::getAuthor)
             .with("RRSETS", "rrsets_changed", HistoryEntry::getRrsetsChanged)
-            .with("WHAT", "what", HistoryColumns::action)
+            .with("ACTION", "what", HistoryColumns::action)
             .with("COMMENT", "comment", entry -> Cells.orNull(entry.getComment()))
-            .withDetail("REQUEST", "request_id", entry -> Cells.hex(entry.getRequestId()));
+            .withDetail("REQUEST ID", "request_id", entry -> Cells.hex(entry.getRequestId()));
 
     private HistoryColumns() {}
 

@@ -3,6 +3,7 @@ package io.swarmdns.ctl.zone;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.output.Plural;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.proto.PrimaryStatus;
 import io.swarmdns.proto.ZoneRequest;
@@ -88,7 +89,7 @@ public record ZoneRefreshWaiter(CommandSession session) {
             + " is up to date with primary server "
             + contact.getPrimary()
             + (now.hasSerial() ? ", at serial " + Integer.toUnsignedLong(now.getSerial()) : "")
-            + (now.getRecords() > 0 ? ", with " + now.getRecords() + " records" : ""));
+            + (now.getRecords() > 0 ? ", with " + Plural.of(now.getRecords(), "record") : ""));
     return ExitCode.DONE;
   }
 }

@@ -8,6 +8,7 @@ import io.swarmdns.ctl.command.YesOption;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.dnssec.DnssecStatusView;
 import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.output.Plural;
 import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.proto.ZoneSigning;
 import java.io.IOException;
@@ -65,7 +66,7 @@ final class ZoneSignCommand extends SwarmCommand {
   }
 
   private ExitCode signAll(CommandSession session, List<String> zones) throws InterruptedException {
-    if (!session.confirmed("Sign %,d zones?".formatted(zones.size()), yes)) {
+    if (!session.confirmed("Sign " + Plural.of(zones.size(), "zone") + "?", yes)) {
       return ExitCode.FAILED;
     }
     var report = new BulkReport(session);

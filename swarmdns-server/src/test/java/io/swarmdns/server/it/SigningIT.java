@@ -374,7 +374,7 @@ class SigningIT {
           "the key waits for the secondary server",
           () -> {
             var said = node.ctl("dnssec", "status", ZONE).text();
-            assertTrue(said.contains("BEHIND") && said.contains(secondary), said);
+            assertTrue(said.contains("LAGGING SERVERS") && said.contains(secondary), said);
             assertTrue(said.contains("n1: DNSKEY"), said);
             return status().contains("coming");
           });

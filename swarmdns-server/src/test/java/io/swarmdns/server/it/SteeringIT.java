@@ -197,7 +197,7 @@ class SteeringIT {
     assertContains(run("zone history health.example"), "health web");
     assertContains(run("status"), "of pool web has been down since", "connection refused");
     assertContains(run("explain www.health.example"), "connection refused");
-    assertContains(run("pool show web"), "BECAME");
+    assertContains(run("pool show web"), "NEW STATE");
     assertRefused("pool drain spare --reason x --strict", "answers with targets that are down");
     assertContains(run("pool show web -o json"), "\"node\":\"n1\",\"state\":\"down\"");
     assertContains(run("pool set web --no-check --timeout 60s"), "use --check-timeout");

@@ -119,7 +119,8 @@ class ViewCommandsIT {
     assertContains(inOffice("dnssec export example.org DIR/keys"), "keys/office/Kexample.org.+");
 
     var sum =
-        inOffice("dnssec request example.org DIR/request --days 20").split("SUM: +|\nnext", -1)[1];
+        inOffice("dnssec request example.org DIR/request --days 20")
+            .split("CHECKSUM: +|\nnext", -1)[1];
     var signed = run("dnssec sign-request DIR/request DIR/response --new-key DIR/ksk");
     assertContains(signed, sum);
     assertContains(signed, "ksk/office/Kexample.org.+");

@@ -128,7 +128,9 @@ class ZoneLifetimeIT {
             0, node.ctl(("dnssec policy odd " + options).split(" ", -1)).code(), options);
       }
       var shown = run(node, "dnssec policy odd");
-      assertTrue(shown.matches("(?s)POLICY: +odd.*DNSKEY TTL: +3600.*PROPAGATION: +90\\s*"), shown);
+      assertTrue(
+          shown.matches("(?s)POLICY: +odd.*DNSKEY TTL: +3600.*PROPAGATION \\(S\\): +90\\s*"),
+          shown);
     }
   }
 }

@@ -8,6 +8,7 @@ import io.swarmdns.ctl.config.LegacyServer;
 import io.swarmdns.ctl.config.RemoteServer;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.output.Plural;
 import io.swarmdns.ctl.settings.SecretsOption;
 import io.swarmdns.ctl.settings.SettingsDirectory;
 import io.swarmdns.ctl.typed.ZoneOrigins;
@@ -148,8 +149,10 @@ public final class ImportConfigCommand extends SwarmCommand {
     if (plan.zones().isAllMissing() || (strict && !plan.zones().skipped().isEmpty())) {
       report.writeJson(List.of());
       throw CommandFailure.failed(
-          "nothing was imported, because %d of %d zones are skipped; the plan lists the reasons"
-              .formatted(plan.zones().skipped().size(), plan.zones().total()));
+          "nothing was imported, because %d of %s skipped; the plan lists the reasons"
+              .formatted(
+                  plan.zones().skipped().size(),
+                  Plural.of(plan.zones().total(), "zone is", "zones are")));
     }
     if (directory != null && !plan.steps().isEmpty()) {
       return write(session, plan, report, directory);

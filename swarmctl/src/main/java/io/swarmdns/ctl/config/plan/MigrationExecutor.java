@@ -3,6 +3,7 @@ package io.swarmdns.ctl.config.plan;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.output.Plural;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.settings.SettingsPlan;
 import io.swarmdns.ctl.typed.ZoneOrigins;
@@ -48,7 +49,11 @@ final class MigrationExecutor {
     int failed = problems.size() - before;
     if (!plan.newZones().isEmpty()) {
       int here = created.size() - failed - waiting;
-      session.print(here + " of " + plan.newZones().size() + " new zones were transferred");
+      session.print(
+          here
+              + " of "
+              + Plural.of(plan.newZones().size(), "new zone was", "new zones were")
+              + " transferred");
     }
     if (failed + waiting > 0) {
       session.print(

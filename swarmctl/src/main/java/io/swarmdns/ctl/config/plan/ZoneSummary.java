@@ -1,5 +1,6 @@
 package io.swarmdns.ctl.config.plan;
 
+import io.swarmdns.ctl.output.Plural;
 import java.util.Set;
 
 /// The old server's authoritative zones, without the default zones of resolvers.
@@ -23,8 +24,8 @@ record ZoneSummary(Set<String> importable, Set<String> skipped, Set<String> pres
     }
     return importable.size()
         + " of "
-        + total()
-        + " zones can be imported"
+        + Plural.of(total(), "zone")
+        + " can be imported"
         + (present.isEmpty() ? "." : "; the cluster already has " + present.size() + ".");
   }
 }

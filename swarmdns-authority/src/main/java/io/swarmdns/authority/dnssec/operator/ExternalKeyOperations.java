@@ -78,7 +78,7 @@ public record ExternalKeyOperations(DnssecOperations zones) {
     if (here + (online ? 1 : 0) > 1 || algorithms > 1) {
       throw new IllegalArgumentException(
           "a KSK or algorithm rollover is in progress: wait until swarmctl dnssec"
-              + " keys shows only one key under AT PARENT and only one algorithm");
+              + " keys shows only one key with a KSK STATE and only one algorithm");
     }
   }
 
