@@ -78,7 +78,7 @@ import picocli.CommandLine.Mixin;
       "Examples:",
       "  swarmctl status",
       "  swarmctl record set example.org www A 192.0.2.1 --wait live",
-      "  swarmctl apply example.org.zone",
+      "  swarmctl zone import example.org.zone",
       "  swarmctl -s ns1.example.org:7530 -i alice.pem zone list -o json",
       "",
       "Exit codes: 0 done; 1 failed, or not confirmed; 2 usage error; 3 rejected by"

@@ -219,7 +219,13 @@ public final class SteeringCommand extends CommandGroup {
   @Command(
       name = "export",
       description = "Prints all pools and steering policies as YAML, which swarmctl apply reads.",
-      footer = {"", "Example:", "  swarmctl steering export > steering.yaml"})
+      footer = {
+        "",
+        "To keep the whole cluster in version control, prefer swarmctl export.",
+        "",
+        "Example:",
+        "  swarmctl steering export > steering.yaml"
+      })
   void export() throws InterruptedException {
     var yaml = YamlWriter.write(SteeringFiles.exported(session, _ -> true));
     session.printJson(json -> json.field("lines", yaml.lines().toList()));

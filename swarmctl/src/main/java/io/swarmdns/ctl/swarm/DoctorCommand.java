@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
         "Checks whether the cluster is ready for production, and shows how to correct each finding.",
     footer = {
       "",
-      "The exit code is 1 if a check fails. Each primary node sends a NOTIFY to the secondary servers, to learn whether they know that node.",
+      "The exit code is 1 if a check fails. Each primary node sends a NOTIFY to the secondary servers, to learn whether they know that node. To list the problems of one zone, use swarmctl zone check.",
       "",
       "Example:",
       "  swarmctl doctor --external"

@@ -43,6 +43,8 @@ import picocli.CommandLine.Parameters;
     description = "Applies zone files and settings files, after a preview and confirmation.",
     footer = {
       "",
+      "Use this command for a directory. For one zone from a file, prefer swarmctl zone import.",
+      "",
       "Each file belongs to the zone that owns its SOA record; if the file does"
           + " not specify that name, it must be called NAME.zone. Directories are"
           + " searched recursively for files called NAME.zone, and there the"
@@ -61,11 +63,9 @@ import picocli.CommandLine.Parameters;
           + " command is interrupted, run it again to apply the remaining files.",
       "",
       "Examples:",
-      "  swarmctl apply example.org.zone",
-      "  swarmctl apply zones/ --dry-run",
+      "  swarmctl apply zones/",
       "  swarmctl apply dns/ --secrets secrets/ --prune --yes",
-      "  swarmctl apply zones/ --yes --wait live --comment \"autumn cleaning\"",
-      "  swarmctl apply draft.txt --origin example.org"
+      "  swarmctl apply zones/ --yes --wait live --comment \"autumn cleaning\""
     })
 public final class ApplyCommand extends PreviewCommand {
   @Mixin private EditOptions edit = new EditOptions();

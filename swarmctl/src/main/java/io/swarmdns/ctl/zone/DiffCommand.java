@@ -22,7 +22,9 @@ import picocli.CommandLine.Parameters;
     description = "Compares the cluster with zone files and settings files, and changes nothing.",
     footer = {
       "",
-      "Shows the changes of swarmctl apply --prune. Exits with 0 if there are none, and with 6 if there are some, or if the cluster would still differ afterwards, for example because the files omit that a zone is private. A reader of all zones can run the command. Secrets are compared only for an owner, with --secrets. To compare two versions of a zone, use swarmctl zone diff.",
+      "Use this command for a directory. For one zone file, prefer swarmctl zone import --dry-run.",
+      "",
+      "Shows the changes of swarmctl apply --prune. Exits with 0 if there are none, and with 6 if there are some, or if the cluster would still differ afterwards, for example because the files omit that a zone is private. A reader of all zones can run the command. Secrets are compared only for an owner, with --secrets. To compare two versions of a zone, use swarmctl zone diff. To compare a zone with another server, use swarmctl zone compare.",
       "",
       "Examples:",
       "  swarmctl diff dns/ --strict",

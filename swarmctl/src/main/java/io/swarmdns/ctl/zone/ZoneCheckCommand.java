@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
         "Lists the problems of stored zones, such as dangling targets and invalid SPF records.",
     footer = {
       "",
-      "The exit code is 1 if there are errors. Unknown results, such as timeouts, do not affect it. To check a zone file, use swarmctl zone import --dry-run.",
+      "The exit code is 1 if there are errors. Unknown results, such as timeouts, do not affect it. To check a zone file, use swarmctl zone import --dry-run. To check the whole cluster, use swarmctl doctor.",
       "",
       "Examples:",
       "  swarmctl zone check",

@@ -27,6 +27,8 @@ import picocli.CommandLine.Parameters;
       "",
       "The exit code is 1 if a zone differs, and 3 if a zone cannot be compared.",
       "",
+      "To compare two versions of a zone, use swarmctl zone diff. To compare the cluster with a directory of files, use swarmctl diff.",
+      "",
       "Example:",
       "  swarmctl zone compare example.org --with 192.0.2.1"
     })

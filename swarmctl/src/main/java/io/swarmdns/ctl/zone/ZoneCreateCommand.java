@@ -33,8 +33,7 @@ import picocli.CommandLine.Option;
 
 @Command(
     name = "create",
-    description =
-        "Creates a zone: empty, from a zone file, or as a secondary zone of a primary server.",
+    description = "Creates an empty zone, or a secondary zone of a primary server.",
     footer = {
       "",
       "Without --file or --from, the new zone contains only an SOA record, NS records,"
@@ -42,12 +41,13 @@ import picocli.CommandLine.Option;
           + " first transfer (AXFR). The command fails if the zone already exists."
           + " An IPv4 or IPv6 network as ZONE stands for its reverse zone.",
       "",
+      "To create a zone from a zone file, prefer swarmctl zone import.",
+      "",
       "Examples:",
       "  swarmctl zone create example.org",
       "  swarmctl zone create example.org --ns ns1.example.net --ns ns2.example.net",
       "  swarmctl zone create example.org --ns ns1=192.0.2.1 --ns ns2=192.0.2.2,2001:db8::2",
       "  swarmctl zone create 192.0.2.0/24 --ns ns1.example.net",
-      "  swarmctl zone create example.org --file example.org.zone",
       "  swarmctl zone create example.org --from 192.0.2.1 --key transfer.example.org",
       "  swarmctl zone create example.org --sign --protect",
       "  swarmctl zone create corp.example --private",
@@ -81,7 +81,8 @@ final class ZoneCreateCommand extends SwarmCommand {
   @Option(
       names = {"-f", "--file"},
       paramLabel = "FILE",
-      description = "Zone file with the complete content of the zone.")
+      description =
+          "Zone file with the complete content of the zone. Prefer swarmctl zone import --new.")
   private @Nullable Path file;
 
   @Option(

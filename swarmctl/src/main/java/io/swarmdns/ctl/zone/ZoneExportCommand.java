@@ -27,11 +27,10 @@ import picocli.CommandLine.Option;
     preprocessor = ZonesOption.ZonePlaceholder.class,
     footer = {
       "",
-      "An output file is written atomically: it appears only when it is complete.",
+      "An output file is written atomically: it appears only when it is complete. To export all zones and settings, use swarmctl export.",
       "",
       "Examples:",
       "  swarmctl zone export example.org > example.org.zone",
-      "  swarmctl zone export --all zones/",
       "  swarmctl zone export example.org --serial 2026112401 --file old.zone"
     })
 final class ZoneExportCommand extends SwarmCommand {
@@ -59,7 +58,7 @@ final class ZoneExportCommand extends SwarmCommand {
       description =
           "Export all zones of one view, or the zones selected with --zones, to"
               + " files DIR/NAME.zone or DIR/NAME..VIEW.zone, which swarmctl apply can read. Pools and"
-              + " steering policies are written to DIR/steering.yaml.")
+              + " steering policies are written to DIR/steering.yaml. For the whole cluster, prefer swarmctl export.")
   private @Nullable Path directory;
 
   @Option(

@@ -39,13 +39,14 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "Only the records that differ are changed. To review the changes before they are"
-          + " committed, use --dry-run or swarmctl apply.",
+          + " committed, use --dry-run. For a directory of zone files, use swarmctl apply.",
       "",
       "FILE may also be a CSV or TSV table with a header, a hosts file, Route 53 JSON, tinydns"
           + " data, or the export of a DNS provider or of Windows DNS.",
       "",
       "Examples:",
       "  swarmctl zone import example.org.zone",
+      "  swarmctl zone import example.org.zone --dry-run",
       "  swarmctl zone import example.org export.txt",
       "  swarmctl zone import example.org mail-records.txt --merge",
       "  dig @192.0.2.1 example.org AXFR | swarmctl zone import example.org - --new"
