@@ -2,11 +2,11 @@ package io.swarmdns.admin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.swarmdns.proto.KeptBackup;
 import com.google.protobuf.ByteString;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.proto.BackupPoint;
 import io.swarmdns.proto.BackupsRequest;
+import io.swarmdns.proto.KeptBackup;
 import io.swarmdns.proto.SignedPoint;
 import io.swarmdns.proto.WrappedKey;
 import java.nio.file.Path;

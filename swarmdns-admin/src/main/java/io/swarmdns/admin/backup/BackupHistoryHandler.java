@@ -1,6 +1,5 @@
 package io.swarmdns.admin.backup;
 
-import java.util.HashSet;
 import com.google.protobuf.ByteString;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.authority.settings.Settings;
@@ -24,6 +23,7 @@ import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;

@@ -24,9 +24,7 @@ final class BackupWarnings {
     var warnings = new ArrayList<StatusWarning>();
     if (!isStandalone && settings.all(Kind.BACKUP_RECIPIENT).isEmpty()) {
       warnings.add(
-          ProblemKind.NO_BACKUPS.warning(
-              "backups are not set up; run swarmctl backup"
-                  + " keygen, then swarmctl backup recipients add"));
+          ProblemKind.NO_BACKUPS.warning("backups are not set up; run swarmctl backup setup NAME"));
     }
     settings
         .backups()

@@ -1,7 +1,5 @@
 package io.swarmdns.admin.stats;
 
-import java.util.Comparator;
-import java.util.ArrayList;
 import com.google.protobuf.ByteString;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
@@ -25,6 +23,8 @@ import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NoteRule;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.usage.ResponseClass;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;

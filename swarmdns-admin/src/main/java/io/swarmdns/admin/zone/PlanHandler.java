@@ -21,6 +21,7 @@ import io.swarmdns.authority.submit.RrsigLookup;
 import io.swarmdns.authority.submit.ZoneSource;
 import io.swarmdns.gossip.channel.ResponseStream;
 import io.swarmdns.proto.AdminPolicy.Level;
+import io.swarmdns.proto.ChangeEffects;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.ImportHeader;
@@ -33,10 +34,12 @@ import io.swarmdns.proto.Wait;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.AutomaticPtrs;
 import io.swarmdns.zone.store.CommentPairing;
 import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.Proposal;
 import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.SavedZone;
 import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneResult;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -308,6 +311,23 @@ public record PlanHandler(
     return names;
   }
 
+  /// The leader adds the automatic PTR records to the imported zone, so their answers are not lost.
+  private ChangeEffects effectsOfImport(
+      EffectPreview effects, ZoneVersion current, ZoneVersion imported)
+      throws InterruptedException {
+    if (AutomaticPtrs.sources(current).isEmpty()) {
+      return effects.ofWholeZone(current, imported).complete();
+    }
+    var hasher = group.store().hasher();
+    var completed =
+        AutomaticPtrs.carryOver(SavedZone.editedCopy(imported, List.of(), hasher), current, hasher);
+    try {
+      return effects.ofWholeZone(current, completed).complete();
+    } finally {
+      completed.release();
+    }
+  }
+
   private void sendPlan(
       ImportBase base,
       LoadedZoneText loaded,
@@ -339,7 +359,7 @@ public record PlanHandler(
         responses.send(PlanBuilder.refusal(broken.get()));
       } else {
         summary.setFromSerial(base.serial()).setToSerial(loaded.serial());
-        summary.setEffects(effects.ofWholeZone(base.version().orElseThrow(), version).complete());
+        summary.setEffects(effectsOfImport(effects, base.version().orElseThrow(), version));
         if (cluster.get().featureLevel() >= FeatureLevel.MANAGED_SCOPES) {
           summary.setDigest(ImportDigest.of(base, version));
         }

@@ -56,6 +56,9 @@ final class FileOperations {
       var absent = new HashSet<>(Model.ZONES);
       absent.add(SettingSamples.ABSENT_ZONE);
       absent.removeAll(step.model.zones.keySet());
+      if (!step.model.hasPrivateChild) {
+        absent.add("lan." + Model.BASE); // A restore keeps the privacy of a zone that it removes.
+      }
       DeclaredSettings.assertSame(step.cluster.settings(), absent, twin.settings());
       long entries = twin.entryCount();
       copy.expect(0, "apply", files, secrets, "--prune", "--yes");

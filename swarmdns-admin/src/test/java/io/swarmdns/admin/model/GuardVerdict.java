@@ -69,7 +69,8 @@ final class GuardVerdict {
   }
 
   private void compareAnswers(RRsetKey key) {
-    if (before.isDerivedLater(id, key) || after.isDerivedLater(id, key)) {
+    boolean isDerived = before.isDerivedLater(id, key) || after.isDerivedLater(id, key);
+    if (isDerived && !key.type().equals("TXT")) {
       // The guard judges the version before the jobs have run, which the model does not have.
       if (changesTheInputsOf(key)) {
         possible.add(ModelProtection.IN_USE);

@@ -280,7 +280,7 @@ final class Model {
   /// Jobs write the addresses of ALIAS records, and automatic PTR records, in later changes.
   boolean isDerivedLater(String id, RRsetKey key) {
     return id.equals(REVERSE)
-        ? key.type().equals("PTR") && !automaticPtrs(key.owner()).isEmpty()
+        ? !automaticPtrs(key.owner()).isEmpty()
         : key.type().equals("A") && get(id, new RRsetKey(key.owner(), "ALIAS")).exists();
   }
 

@@ -60,7 +60,7 @@ final class Prediction {
   void checkRefusals(Set<String> guards) {
     var predicted =
         effects.getRefusalsList().stream().map(GuardRefusal::getGuard).collect(Collectors.toSet());
-    assertEquals(guards, predicted, "the refusals in the preview");
+    assertEquals(guards, predicted, () -> "the refusals in the preview " + effects);
   }
 
   void check() {

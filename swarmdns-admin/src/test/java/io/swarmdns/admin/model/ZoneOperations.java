@@ -20,6 +20,7 @@ import io.swarmdns.proto.ZonePrivacyRequest;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.OverlayRules;
 import io.swarmdns.zone.text.RecordTypes;
 import java.util.List;
 import java.util.Objects;
@@ -180,6 +181,25 @@ final class ZoneOperations {
               : outcome.getCommitted().getZonesCount() > 0,
           outcome::toString);
       step.cluster.settle(step.model.downTarget);
+    }
+    if (step.model.zone(id).isOverlay) {
+      dropEndedOverrides(step, id);
+    }
+  }
+
+  /// A small import writes the TTL of disabled records like an edit, which ends an override that
+  /// hides nothing.
+  private static void dropEndedOverrides(Step step, String id) {
+    try (var held = step.cluster.lease(id)) {
+      for (var key : Set.copyOf(step.model.zone(id).rrsets.keySet())) {
+        var owner = DomainName.parse(key.owner() + "." + Model.origin(id));
+        var own = step.model.zone(id).get(key);
+        if (!own.disabled().isEmpty()
+            && OverlayRules.isInherited(
+                held.get(), owner, RecordTypes.parse(key.type()).orElseThrow())) {
+          step.model.put(id, key, own);
+        }
+      }
     }
   }
 

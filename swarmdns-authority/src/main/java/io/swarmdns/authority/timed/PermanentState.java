@@ -1,9 +1,11 @@
 package io.swarmdns.authority.timed;
 
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.store.OverlayRules;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.UpdatedRRsets;
 import io.swarmdns.zone.store.ZoneVersion;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 
@@ -33,7 +35,11 @@ public final class PermanentState {
                 : steps.withRestoredTtl(change, rrset);
         if ((isReverted || !rrset.isPartial())
             && (earlier != null || !rrset.isSame(served, permanent))) {
-          for (var write : steps.writeBack(rrset, permanent)) {
+          var writes = new ArrayList<>(steps.writeBack(rrset, permanent));
+          if (isReverted && zone.isOverlay() && !rrset.stored().getInherited()) {
+            writes.add(OverlayRules.overriding(zone, rrset.owner(), rrset.type()));
+          }
+          for (var write : writes) {
             changes.put(new UpdatedRRsets.Key(write.owner(), write.type()), write);
           }
         }

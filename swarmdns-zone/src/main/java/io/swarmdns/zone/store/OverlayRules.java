@@ -67,6 +67,12 @@ public final class OverlayRules {
     return zone.isOverlay() && !zone.notes().at(owner).containsKey(NoteKind.OVERRIDE.on(type));
   }
 
+  /// Returns the change that marks an RRset of an overlay as an override.
+  public static RRsetChange overriding(ZoneVersion overlay, DomainName owner, int type) {
+    int mark = NoteKind.OVERRIDE.on(type);
+    return new RRsetChange(owner, mark, overlay.notes().at(owner).get(mark), MARK);
+  }
+
   /// Returns whether the signer maintains this type.
   boolean isDnssec(DomainName owner, int type) {
     return SIGNER_TYPES.contains(type)
