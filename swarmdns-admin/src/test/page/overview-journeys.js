@@ -45,7 +45,8 @@ test("the overview fits on one screen, and leads from a problem to its remedy", 
   assert.equal(await page.evaluate("document.documentElement.scrollHeight"), 760);
   await page.setViewportSize({ width: 1280, height: 1040 });
   await card("Problems").locator("li", { hasText: "gone.shop.example" }).getByRole("link").click();
-  await see("correct the target", card("Problems"));
+  await page.getByRole("tab", { name: "Records" }).waitFor();
+  await see(/does not exist.*; \w+/, card("Problems"));
 });
 
 test("choosing a moment on the timeline gives the restore command", async () => {
@@ -53,7 +54,7 @@ test("choosing a moment on the timeline gives the restore command", async () => 
   await see("No fault found");
   await page.getByLabel("Moment to restore").fill("2020-01-01T00:00");
   await see("No backup is that old");
-  await page.getByLabel("Moment on the timeline").press("Home");
+  await page.getByLabel("Moment on the timeline").press("End");
   await see(/^swarmctl backup restore --zone ZONE --key KEY_FILE --until \d{4}-\S+:\d\dZ$/);
   await look("backups");
 });
@@ -84,7 +85,7 @@ test("the map shows a killed node, and the page survives it", async (t) => {
   const direct = await openAt(victim, KEY);
   const shared = await openAt(await sharedName(t, [victim, NODE]), session);
   t.after(() => Promise.all([direct.close(), shared.close()]));
-  await shared.getByRole("button", { name: /^Delete later A / }).click();
+  await shared.getByRole("button", { name: "Delete later A 192.0.2.6" }).click();
   await direct.getByRole("link", { name: "Cluster" }).click();
   await direct.getByRole("link", { name: "n1", exact: true }).waitFor();
   await visit("swarm");
@@ -114,5 +115,5 @@ test("the map shows a killed node, and the page survives it", async (t) => {
   await shared.getByRole("button", { name: "Commit" }).click();
   await shared.getByText("1 deleted").waitFor({ state: "detached" });
   const { rrsets } = await api("GET", "zones/example.org./records?owner=later");
-  assert.deepEqual(rrsets, []);
+  assert.deepEqual(rrsets[0].records, ["192.0.2.7"]);
 });

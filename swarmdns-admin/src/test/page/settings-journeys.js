@@ -17,6 +17,7 @@ import {
   page,
   saved,
   see,
+  showTab,
   type,
   visit,
   ZONE,
@@ -40,8 +41,9 @@ test("the history counts only authored RRsets, and never covers Commit", async (
   const operations = [..."abcdefghi"].map((owner) => ({ add: { owner, type: "A", records: ["192.0.2.1"] } }));
   await api("POST", "changesets", { zones: [{ origin: "daily.example.", operations: { operations } }] });
   await visit("zone?name=daily.example");
-  await see(/^9 RRsets changed/);
   await click(/^Delete old A /);
+  await showTab("History");
+  await see(/^9 RRsets changed/);
   await page.getByRole("button", { name: /^Commit/ }).waitFor();
   const isOnTop = await page.locator(".draft").evaluate((bar) => {
     const { x, y, width, height } = bar.getBoundingClientRect();
@@ -49,6 +51,7 @@ test("the history counts only authored RRsets, and never covers Commit", async (
     return bar.contains(document.elementFromPoint(x + width / 2, y + height / 2));
   });
   assert.ok(isOnTop);
+  assert.ok((await page.locator(".draft").boundingBox()).height < 150, "the bar leaves room on a phone");
   await click("Commit");
   await see("Live on all nodes");
 });
@@ -76,6 +79,7 @@ test("a zone becomes private, gets a query grant after a confirmation, and becom
   await saved();
   await see("Everyone can query this zone");
   await click("Records");
+  await showTab("History");
   await see("Changed without a new serial (made public)");
   await click("Settings");
 });

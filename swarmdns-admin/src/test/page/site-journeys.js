@@ -1,6 +1,7 @@
 // Journeys in the other views: search, backups, keys, signing in, and the cluster.
 
 import assert from "node:assert/strict";
+import { mkdir } from "node:fs/promises";
 import { test } from "node:test";
 import {
   browser,
@@ -46,7 +47,12 @@ test("an address is found on a phone screen in dark mode", async () => {
   await page.setViewportSize({ width: 1280, height: 1040 });
 });
 
-test("a backup is created, a grant is added, and an API key is created and revoked", async () => {
+test("a failing vault is repaired, a backup is created, a grant is added, and an API key is created and revoked", async () => {
+  const vault = page.locator("tr", { hasText: "Accepts no backups" });
+  await vault.waitFor();
+  await look("backups-failing");
+  await mkdir(await vault.locator("td").first().textContent());
+  await vault.waitFor({ state: "detached", timeout: 60_000 });
   await click("Back up now");
   await see("Backed up just now");
   await visit("keys");

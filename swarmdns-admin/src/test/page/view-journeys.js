@@ -2,7 +2,21 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { api, click, commit, confirm, confirmAccess, look, page, replace, saved, see, type, visit } from "./harness.js";
+import {
+  api,
+  click,
+  commit,
+  confirm,
+  confirmAccess,
+  look,
+  page,
+  replace,
+  saved,
+  see,
+  showTab,
+  type,
+  visit,
+} from "./harness.js";
 
 test("a private zone in a view is created, edited and found through the list of views", async () => {
   await api("PUT", "networks/10.0.0.0/8", { view: "office" });
@@ -59,7 +73,9 @@ test("a view is created with a warning, reordered, given an overlay and deleted"
   await type("Base zone", "shop.example");
   await confirm("Create");
   await page.getByRole("heading", { name: "shop.example view lab overlay" }).waitFor();
+  await showTab("DNSSEC");
   await see("An overlay uses the keys of its base zone.");
+  await showTab("Records");
 
   await replace("shop.example", "till.shop.example.", "A", "192.0.2.7");
   await replace("shop.example", "till.shop.example.", "AAAA", "2001:db8::7");

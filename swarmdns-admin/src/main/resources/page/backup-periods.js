@@ -17,13 +17,11 @@ import { count, moment } from "./words.js";
  * @returns {Coverage[]}
  */
 export function coverageOf({ backups }, now) {
-  const ofGroups = Map.groupBy(
-    backups.filter(({ node }) => !node),
-    ({ group }) => group,
-  );
-  return [...ofGroups]
-    .sort(([a], [b]) => a - b)
-    .map(([group, kept]) => {
+  const ofGroups = backups.filter(({ node }) => !node);
+  return [...new Set(ofGroups.map(({ group }) => group))]
+    .sort((a, b) => a - b)
+    .map((group) => {
+      const kept = ofGroups.filter((backup) => backup.group === group);
       /** @type {Period[]} */
       const periods = [];
       for (const { time_millis, has_successor } of kept) {

@@ -74,7 +74,7 @@ export function invitation() {
       if (error.status !== 401) throw error;
       throw new Error("This invitation was already used, has expired or was revoked. Request a new one.");
     });
-    history.replaceState(null, "", "#/zones");
+    history.replaceState(null, "", "#/overview");
     location.reload();
   };
   return card(

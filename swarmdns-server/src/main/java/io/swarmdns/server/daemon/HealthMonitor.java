@@ -83,11 +83,12 @@ final class HealthMonitor implements AutoCloseable {
 
   private void check() {
     listener.accept(warnings(Instant.now()));
-    view().ifPresent(cluster -> {
-      var peers = cluster.context().peers();
-      peers.publishGeoDatabase(geo.description());
-      peers.publishWebUrl(context.options().webUrl().orElse(""));
-    });
+    view()
+        .ifPresent(cluster -> {
+          var peers = cluster.context().peers();
+          peers.publishGeoDatabase(geo.description());
+          peers.publishWebUrl(context.options().webUrl().orElse(""));
+        });
   }
 
   /// Returns the current warnings, the most urgent first.

@@ -250,7 +250,7 @@ final class StatisticsIT {
         });
     query(node, CLIENT, "payroll.a.test.", Type.A);
     var restricted = tenant.expect(200, "GET zones/a.test/stats");
-    assertTrue(restricted.contains(",'nodes':[]"), restricted);
+    assertHas(restricted, ",'nodes':[]");
     assertHas(restricted, "first.a.test.", "old.a.test.");
     assertFalse(restricted.contains("payroll"));
     ctl(node, "zone delete a.test..office --yes");
