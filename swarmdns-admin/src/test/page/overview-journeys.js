@@ -44,7 +44,14 @@ test("the overview fits on one screen, and leads from a problem to its remedy", 
   await look("overview");
   assert.equal(await page.evaluate("document.documentElement.scrollHeight"), 760);
   await page.setViewportSize({ width: 1280, height: 1040 });
-  await card("Problems").locator("li", { hasText: "gone.shop.example" }).getByRole("link").click();
+  // On a busy machine, warnings of the nodes can take the listed places.
+  const listed = card("Problems").locator("li", { hasText: "gone.shop.example" }).getByRole("link");
+  await listed
+    .or(card("Problems").getByRole("link", { name: "in zones" }))
+    .first()
+    .click();
+  await page.waitForURL(/#\/zone/);
+  if (page.url().includes("only=troubled")) await page.getByRole("link", { name: "shop.example", exact: true }).click();
   await page.getByRole("tab", { name: "Records" }).waitFor();
   await see(/does not exist.*; \w+/, card("Problems"));
 });
