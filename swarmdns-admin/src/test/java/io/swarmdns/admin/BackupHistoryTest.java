@@ -28,7 +28,9 @@ class BackupHistoryTest {
       var previous = ByteString.EMPTY;
       for (int sequence = 1; sequence <= 4; sequence++) {
         var content =
-            BackupPoint.newBuilder().setPrevious(previous).addKeys(WrappedKey.getDefaultInstance());
+            BackupPoint.newBuilder()
+                .setPrevious(previous)
+                .addKeys(WrappedKey.newBuilder().setName("alice"));
         byte[] signed = point(content).toByteArray();
         previous = ByteString.copyFrom(ObjectName.sha256().digest(signed));
         if (sequence != 2) {

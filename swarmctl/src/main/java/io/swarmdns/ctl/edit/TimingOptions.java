@@ -2,7 +2,6 @@ package io.swarmdns.ctl.edit;
 
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.FutureTime;
-import io.swarmdns.ctl.typed.RevertPeriod;
 import io.swarmdns.ctl.typed.TtlConverter;
 import io.swarmdns.proto.Timing;
 import java.time.Duration;

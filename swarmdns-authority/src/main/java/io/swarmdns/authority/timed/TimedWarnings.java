@@ -82,9 +82,10 @@ public record TimedWarnings(ZoneVersion zone, NameHash hasher) {
         var temporary = new RRsetData(0, rrset.without(rrset.after(), rrset.before()));
         if (part.isTemporary() && part.isStarted() && rrset.overlap(change.after(), temporary)) {
           var message =
-              "%s has %s in the base zone, but the override keeps its records after the revert";
+              "%s has %s in the base zone, but the override keeps its records after the revert"
+                  .formatted(rrset, part);
           warnings.add(
-              about(part, message.formatted(rrset, part))
+              about(part, message)
                   .setAdvice("delete them from the override if they must expire there too")
                   .build());
         }

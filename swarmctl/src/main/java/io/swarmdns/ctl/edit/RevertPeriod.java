@@ -1,4 +1,4 @@
-package io.swarmdns.ctl.typed;
+package io.swarmdns.ctl.edit;
 
 import io.swarmdns.ctl.command.DurationConverter;
 import java.time.Duration;
