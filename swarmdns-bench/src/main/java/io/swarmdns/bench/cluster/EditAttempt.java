@@ -41,7 +41,7 @@ public final class EditAttempt {
                 : new AttemptResult.Unknown(
                     "the change is not served by all nodes: " + next.getLive());
           }
-          case NODE, IMPORTING, PROGRESS_NOT_SET -> {
+          case NODE, IMPORTING, TIMED_CHANGE, PROGRESS_NOT_SET -> {
             // intermediate progress; keep reading
           }
         }
