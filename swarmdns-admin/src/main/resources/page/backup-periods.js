@@ -2,6 +2,8 @@
 
 import { count, moment } from "./words.js";
 
+/** @import { Problem } from "./api-types.js" */
+
 /**
  * @typedef {{ group: number, node: string, time_millis: string, holders: string[], has_successor: boolean }} KeptBackup
  * @typedef {{ time_millis: string, node: string, zones: string, differing: number[], failure: string }} Drill
@@ -36,14 +38,20 @@ export function coverageOf({ backups }, now) {
 /** @param {Coverage[]} groups at least one */
 export const oldestBackup = (groups) => Math.min(...groups.flatMap(({ backups }) => backups.slice(-1)));
 
-/** @param {Coverage[]} groups */
-export function restorableText(groups) {
+/**
+ * @param {Coverage[]} groups
+ * @param {Problem[]} problems the cluster's problems, which show whether the journal is behind
+ */
+export function restorableText(groups, problems) {
   if (groups.length === 0) return "No backup is reachable, so nothing can be restored.";
   const since = Math.max(...groups.map(({ periods }) => periods[0].from));
   const older = groups.flatMap(({ backups, periods }) => backups.filter((time) => time < periods[0].from));
   const rest =
     older.length > 0 ? `, and ${count(older.length, "older backup")} since ${moment(oldestBackup(groups))}` : "";
-  return `You can restore any moment since ${moment(since)}${rest}.`;
+  const moments = problems.some(({ code }) => code === "journal")
+    ? `moments since ${moment(since)} without the most recent changes`
+    : `any moment since ${moment(since)}`;
+  return `You can restore ${moments}${rest}.`;
 }
 
 /** @param {Drill} drill */

@@ -4,6 +4,7 @@ import { drillOutcome, groupName, oldestBackup, restorableText } from "./backup-
 import { copyable, field, h, put } from "./dom.js";
 import { localInput, moment } from "./words.js";
 
+/** @import { Problem } from "./api-types.js" */
 /** @import { Coverage, Drill } from "./backup-periods.js" */
 
 const STEPS = 1000;
@@ -109,8 +110,9 @@ export class BackupTimeline {
   /**
    * @param {Coverage[]} groups at least one
    * @param {Drill[]} drills
+   * @param {Problem[]} problems
    */
-  show(groups, drills) {
+  show(groups, drills, problems) {
     this.#groups = groups;
     this.#now = groups[0].periods[0].until;
     this.#span = Math.max(this.#now - oldestBackup(groups), 1000);
@@ -127,7 +129,7 @@ export class BackupTimeline {
         backups.map((time) => this.#place(h("i.backup"), time)),
       ),
     ];
-    put(this.#summary, restorableText(groups));
+    put(this.#summary, restorableText(groups, problems));
     put(this.#rows, groups.map(row), h("div.track.drills", drillMarks), this.#ticks());
     this.#choose(this.#chosen);
   }

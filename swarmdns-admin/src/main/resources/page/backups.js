@@ -6,7 +6,7 @@ import { addRecipient, recipientSection } from "./backup-recipients.js";
 import { BackupTimeline } from "./backup-timeline.js";
 import { followStatus } from "./cluster-state.js";
 import { button, copyable, dot, h, heading, news, panel, table, update } from "./dom.js";
-import { isFailure, problemDetails, problemId } from "./problems.js";
+import { concernsBackups, isFailure, problemDetails, problemId } from "./problems.js";
 import { count, number, sentence, when } from "./words.js";
 
 /** @import { Backups, Problem, Saved, Status } from "./api-types.js" */
@@ -152,7 +152,7 @@ export async function backups({ signal }) {
       if (key !== historyKey) return;
       const groups = coverageOf(history, Date.now());
       moments.hidden = groups.length === 0;
-      if (groups.length > 0) timeline.show(groups, history.drills);
+      if (groups.length > 0) timeline.show(groups, history.drills, status.problems);
       update(vaults, vaultTable(all, history, status));
     } catch (error) {
       historyKey = "";
@@ -164,7 +164,7 @@ export async function backups({ signal }) {
     /** @type {Backups} */
     const all = await get("backups");
     const isSetUp = all.recipients.length > 0;
-    const problems = isSetUp ? status.problems.filter(({ manual }) => manual === "backup.md") : [];
+    const problems = isSetUp ? status.problems.filter(concernsBackups) : [];
     const [failures, warnings] = [problems.filter(isFailure), problems.filter((each) => !isFailure(each))];
     update(title, verdict(all, problems));
     update(action, isOwner() && isSetUp && button("Back up now", () => send("POST", "backups").then(load), "main"));

@@ -136,6 +136,7 @@ function faultOf({ connected, ejected, failure_rate }) {
 
 /**
  * Returns the routes of the nodes that report. A node drops its route to a silent peer, which counts as broken here.
+ * A living peer has no route while it holds no zones, as is the case for a witness.
  * @param {ClusterNode[]} nodes
  * @returns {Route[]}
  */

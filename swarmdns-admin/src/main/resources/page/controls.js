@@ -48,7 +48,10 @@ export function ignoreMissing(error) {
 export async function repeat(signal, pauseMillis, element, load) {
   while (!signal.aborted) {
     const failure = (/** @type {Error} */ error) => h("p.problem", error.message);
-    if (!document.hidden || !element.firstChild) update(element, await load().catch(failure));
+    if (!document.hidden || !element.firstChild) {
+      const content = await load().catch(failure);
+      if (!signal.aborted) update(element, content);
+    }
     await new Promise((resolve) => setTimeout(resolve, pauseMillis));
   }
 }

@@ -24,7 +24,7 @@ const row = ({ time_millis, node, client, transport, name, type, response }) => 
 ];
 
 /**
- * The nodes record queries only while somebody watches, so the list starts on request.
+ * The nodes record queries only while a client is subscribed, so the list starts on request.
  * @param {string | undefined} origin
  * @param {AbortSignal} signal
  */

@@ -2,10 +2,12 @@
 
 import { get, query, seesAll, zonePath } from "./api.js";
 import { coverageOf, drillOutcome, restorableText } from "./backup-periods.js";
+import { repeat } from "./controls.js";
 import { dot, h, svg, zoneName } from "./dom.js";
+import { concernsBackups, problemId } from "./problems.js";
 import { count, number, relative, when } from "./words.js";
 
-/** @import { Backups, Zone } from "./api-types.js" */
+/** @import { Backups, Problem, Zone } from "./api-types.js" */
 
 /**
  * @typedef {{ queries: string, since_millis: string, until_millis: string, responses: Record<string, string>,
@@ -22,6 +24,8 @@ const AUDIT_ENTRIES = 50;
 
 const TRAFFIC_ZONES_MAX = 5;
 const BARS = 48;
+
+const BACKUP_REFRESH_MILLIS = 300_000;
 
 /**
  * @param {string} origin
@@ -139,15 +143,36 @@ export async function trafficSummary() {
   return [await Promise.all(parts), more && h("p.help", "For another zone, open it and click Traffic.")];
 }
 
-export async function backupSummary() {
+/** @param {Problem[]} problems */
+async function backupState(problems) {
   /** @type {Backups} */
   const { recipients, drill } = await get("backups");
   if (recipients.length === 0) return h("p", dot("waits"), "Backups are not set up, so nothing can be restored.");
   const outcome = drill && drillOutcome(drill);
   return [
-    h("p", restorableText(coverageOf(await get("backup-history"), Date.now()))),
+    h("p", restorableText(coverageOf(await get("backup-history"), Date.now()), problems)),
     outcome
       ? h("p.help", dot(outcome.isPassed ? "" : "wrong"), `Drill ${when(drill.time_millis)}: ${outcome.text}.`)
       : h("p.help", dot("waits"), "No drill has tested a restore yet."),
   ];
+}
+
+/**
+ * The history is read from every vault, so the summary is reloaded rarely, and when the problems of backups change.
+ * @param {AbortSignal} signal
+ * @param {Element} element
+ * @returns {(problems: Problem[]) => void} receives the cluster's problems
+ */
+export function backupSummary(signal, element) {
+  /** @type {string | undefined} */
+  let shownKey;
+  let reloading = new AbortController();
+  return (problems) => {
+    const key = problems.filter(concernsBackups).map(problemId).join();
+    if (key === shownKey) return;
+    shownKey = key;
+    reloading.abort();
+    reloading = new AbortController();
+    repeat(AbortSignal.any([signal, reloading.signal]), BACKUP_REFRESH_MILLIS, element, () => backupState(problems));
+  };
 }

@@ -152,11 +152,12 @@ export async function overview({ signal }) {
   const recheck = setInterval(() => document.hidden || problems.checkZones(first), SLOW_REFRESH_MILLIS);
   signal.addEventListener("abort", () => clearInterval(recheck));
   if (first) {
-    repeat(signal, SLOW_REFRESH_MILLIS, backups, backupSummary);
+    const showBackups = backupSummary(signal, backups);
     followStatus(first, signal, (status) => {
       const nodes = nodesOf(status);
       const rate = totalRate(nodes);
       problems.showCluster(status.problems);
+      showBackups(status.problems);
       map.show(nodes, routesOf(nodes));
       body.classList.toggle("outdated", Boolean(obstacle.isUnknown));
       update(

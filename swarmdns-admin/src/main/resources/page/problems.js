@@ -17,6 +17,9 @@ const VIEWS = {
 export const isFailure = ({ severity }) => severity === "CRITICAL";
 
 /** @param {Problem} problem */
+export const concernsBackups = ({ manual }) => manual === "backup.md";
+
+/** @param {Problem} problem */
 export const problemId = ({ code, subject }) => `${code} ${subject}`;
 
 /** @param {Problem} problem */

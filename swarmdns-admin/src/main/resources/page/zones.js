@@ -14,6 +14,8 @@ const PAGE_SIZE = 100;
 /** Sorting and counting read every zone, so a cluster with more zones does this only when the user requests it. */
 const SCANNED_MAX = 10_000;
 
+const OWN_ZONES_COUNTED_MAX = 1_000;
+
 /** For each sortable column, the order that the first click selects. */
 const ORDERS = { Zone: "name", Records: "-records", "Last change": "-changed" };
 
@@ -171,15 +173,21 @@ function recordSearch(text, cluster) {
   return records;
 }
 
+/** Counts the records of a user who is limited to some zones, and who therefore cannot read the cluster's status. */
+async function ownRecords() {
+  const { zones, more } = await get(`overview${query({ limit: OWN_ZONES_COUNTED_MAX, without_dnssec: true })}`);
+  return more ? Infinity : zones.reduce((sum, { records }) => sum + Number(records), 0);
+}
+
 /**
- * Finds the zones with problems, as far as the size of the cluster permits. The note says what was not checked.
+ * Finds the zones with problems, as far as the size of the cluster permits. The note names the omitted checks.
  * @param cluster the status; false for a user who is limited to some zones
  * @returns {Promise<{ zones: any[], more?: boolean, note?: string }>}
  */
 export async function troubledZones(cluster) {
   const note = "The records of so many zones are checked only on request, under Zones > With problems.";
   if (cluster.zones > SCANNED_MAX) return { zones: [], note };
-  const findings = !(cluster.records > CHECKED_RECORDS_MAX);
+  const findings = (cluster ? cluster.records : await ownRecords()) <= CHECKED_RECORDS_MAX;
   const troubled = await get(`overview${query({ only: "troubled", findings })}`);
   return findings ? troubled : { ...troubled, note };
 }

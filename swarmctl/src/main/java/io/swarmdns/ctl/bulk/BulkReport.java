@@ -4,9 +4,9 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.JsonOutput;
-import io.swarmdns.ctl.output.Plural;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.Plural;
 import java.io.IOException;
 import java.util.function.Consumer;
 

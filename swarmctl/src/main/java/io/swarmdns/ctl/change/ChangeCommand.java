@@ -7,12 +7,11 @@ import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.ChangesetCall;
-import io.swarmdns.ctl.edit.EditCall;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
-import io.swarmdns.ctl.edit.RequestId;
 import io.swarmdns.ctl.edit.TimedChangeOutput;
 import io.swarmdns.ctl.edit.TimedChangeReader;
+import io.swarmdns.ctl.edit.WrappingCall;
 import io.swarmdns.ctl.edit.ZoneChangePlan;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
@@ -147,17 +146,8 @@ public final class ChangeCommand extends CommandGroup {
     }
   }
 
-  private record EndCall(EndTimedChangeRequest request, ChangesetCall edit) implements EditCall {
-    @Override
-    public RequestId requestId() {
-      return edit.requestId();
-    }
-
-    @Override
-    public boolean hasUserRequestId() {
-      return edit.hasUserRequestId();
-    }
-
+  private record EndCall(EndTimedChangeRequest request, ChangesetCall edit)
+      implements WrappingCall {
     @Override
     public BlockingClientCall<?, EditProgress> send(
         AdminBlockingV2Stub admin, long createdMillis, Duration liveWait) {

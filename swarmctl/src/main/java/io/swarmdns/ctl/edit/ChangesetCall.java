@@ -86,7 +86,7 @@ public record ChangesetCall(Changeset changeset, Wait level, RequestId requestId
       Optional.ofNullable(pieces.next())
           .ifPresent(first -> new EffectOutput(first.getSummary().getEffects()).print(session));
     } catch (CommandFailure e) {
-      e.rethrowUnless(ExitCode.FAILED); // An older node cannot preview edits.
+      e.rethrowUnlessUnimplemented(); // An older node cannot preview edits.
     }
   }
 }

@@ -10,17 +10,7 @@ import java.time.Duration;
 
 /// A scheduled or temporary edit. It has its own calls, which an older node rejects, because that
 /// node would ignore a new field.
-record TimedCall(ChangesetCall edit, Timing timing) implements EditCall {
-  @Override
-  public RequestId requestId() {
-    return edit.requestId();
-  }
-
-  @Override
-  public boolean hasUserRequestId() {
-    return edit.hasUserRequestId();
-  }
-
+record TimedCall(ChangesetCall edit, Timing timing) implements WrappingCall {
   @Override
   public BlockingClientCall<?, EditProgress> send(
       AdminBlockingV2Stub admin, long createdMillis, Duration liveWait) {

@@ -2,7 +2,6 @@ package io.swarmdns.ctl.edit;
 
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.ListTimedChangesRequest;
 import io.swarmdns.proto.RRsetKey;
 import io.swarmdns.proto.TimedChangeInfo;
@@ -33,7 +32,7 @@ public record TimedChangeReader(CommandSession session) {
           .filter(change -> change.getRrsetsList().stream().anyMatch(isSelected))
           .toList();
     } catch (CommandFailure e) {
-      e.rethrowUnless(ExitCode.FAILED); // An older node has no timed changes.
+      e.rethrowUnlessUnimplemented(); // An older node has no timed changes.
       return List.of();
     }
   }

@@ -81,6 +81,13 @@ public final class CommandFailure extends RuntimeException {
     }
   }
 
+  /// Rethrows this failure unless the node is too old to implement the call.
+  public void rethrowUnlessUnimplemented() {
+    if (reason != Reason.ABSENT || exitCode != ExitCode.FAILED) {
+      throw this;
+    }
+  }
+
   /// Rethrows this failure if no node could be reached.
   public void rethrowIfUnreachable() {
     if (exitCode == ExitCode.UNREACHABLE) {

@@ -4,7 +4,7 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.edit.ZoneFilePlan;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.output.Plural;
+import io.swarmdns.system.Plural;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

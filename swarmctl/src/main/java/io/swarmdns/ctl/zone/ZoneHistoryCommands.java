@@ -297,7 +297,7 @@ final class ZoneHistoryCommands {
       try {
         return new ChangesetCall(changeset, edit.level()).plan(session);
       } catch (CommandFailure e) {
-        e.rethrowUnless(ExitCode.FAILED);
+        e.rethrowUnlessUnimplemented();
         // Older nodes cannot preview edits, so show the diff from the current version to the target
         // version instead. That diff equals the preview, except for the serial.
         int now = changeset.getPreconditionsList().getLast().getSerialIs();

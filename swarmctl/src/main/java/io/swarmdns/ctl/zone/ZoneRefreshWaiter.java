@@ -3,10 +3,10 @@ package io.swarmdns.ctl.zone;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.output.Plural;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.proto.PrimaryStatus;
 import io.swarmdns.proto.ZoneRequest;
+import io.swarmdns.system.Plural;
 import java.util.List;
 import java.util.function.Predicate;
 

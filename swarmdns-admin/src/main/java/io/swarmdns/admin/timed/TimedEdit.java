@@ -114,7 +114,7 @@ final class TimedEdit {
   TimedChangeHandler.Edit creation() throws TimedChangeRefused {
     var all = ImportProgress.newBuilder().addAllWarnings(warnings);
     if (request.getTiming().hasAtMillis()) {
-      // The leader sees the new records only at the switch, when nobody may be watching.
+      // The leader sees the new records only at the switch, possibly without an operator present.
       requireGuardsPassed();
       all.addAllWarnings(summary().getWarningsList());
     }

@@ -51,8 +51,8 @@ record TimedOperations(ZoneId zone, List<Operation> all, Timing timing) {
   }
 
   /// Selects the RRsets that the change needs for itself. A TTL belongs to a whole RRset, and a
-  /// deleted record must not return to an RRset that somebody has replaced. The operations must
-  /// have passed the preview.
+  /// deleted record must not return to an RRset that another writer has replaced. The operations
+  /// must have passed the preview.
   BiPredicate<DomainName, Integer> replacedRRsets() {
     var replaced = new HashSet<UpdatedRRsets.Key>();
     for (var operation : all) {

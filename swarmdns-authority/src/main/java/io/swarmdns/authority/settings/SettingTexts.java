@@ -5,6 +5,7 @@ import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;
+import io.swarmdns.system.Plural;
 import io.swarmdns.zone.sign.KeyData;
 import java.time.Instant;
 import java.util.List;
@@ -148,7 +149,9 @@ final class SettingTexts {
     int removals = setting.getFollowedCatalog().getRemovalsAllowed();
     return "catalog "
         + name(setting)
-        + (removals == 0 ? " is followed" : " may delete " + removals + " zones at once");
+        + (removals == 0
+            ? " is followed"
+            : " may delete " + Plural.of(removals, "zone") + " at once");
   }
 
   static String grant(Setting setting) {
@@ -194,8 +197,8 @@ final class SettingTexts {
                   + " protected by default");
     }
     return "new zones go into "
-        + (now.getPlacedGroups() == 0 ? "group 0" : now.getPlacedGroups() + " groups")
-        + (now.getCopies() == 0 ? "" : ", on " + now.getCopies() + " nodes each");
+        + (now.getPlacedGroups() == 0 ? "group 0" : Plural.of(now.getPlacedGroups(), "group"))
+        + (now.getCopies() == 0 ? "" : ", on " + Plural.of(now.getCopies(), "node") + " each");
   }
 
   static String node(Optional<Setting> before, Setting setting) {

@@ -28,7 +28,7 @@ public record TimedChange(StoredTimedChange header, List<TimedRRset> rrsets) {
   public static final Duration LOWERED_AFTER_SWITCH = Duration.ofHours(1);
 
   /// The reason for stopping a change that a restore brings back after a step was due. The step may
-  /// have run already, or somebody may have confirmed or cancelled the change.
+  /// have run already, or a user may have confirmed or cancelled the change.
   public static final String OVERDUE_AFTER_RESTORE =
       "a step was overdue when the zone was restored";
 

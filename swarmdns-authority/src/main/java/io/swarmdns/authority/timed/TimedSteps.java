@@ -31,7 +31,7 @@ public final class TimedSteps {
     lookup = new OwnerLookup(hasher);
   }
 
-  /// Returns why the next step would overwrite somebody's later change, if it would.
+  /// Returns why the next step would overwrite another writer's later change, if it would.
   public Optional<String> conflict(TimedChange change) {
     if (change.nextStep() == Step.RESTORE_TTL) {
       return conflict(change, rrset -> hasOtherTtl(change, rrset));
@@ -41,7 +41,7 @@ public final class TimedSteps {
         : conflict(change, rrset -> preventsSwitch(change, rrset));
   }
 
-  /// Returns why a revert would overwrite somebody's later change, if it would.
+  /// Returns why a revert would overwrite another writer's later change, if it would.
   public Optional<String> revertConflict(TimedChange change) {
     return conflict(change, rrset -> isChangedByOthers(change, rrset, rrset.before()));
   }

@@ -37,6 +37,8 @@ import picocli.CommandLine.Spec;
     versionProvider = ServerVersion.class,
     footer = {
       "",
+      "To check a file for a running cluster, prefer swarmctl zone import --dry-run.",
+      "",
       "Each error or warning is printed on its own line, in this form:",
       "  FILE:LINE: error|warning: PROBLEM (ADVICE)",
       "",

@@ -25,6 +25,7 @@ import io.swarmdns.server.daemon.LocalHostAddress;
 import io.swarmdns.server.daemon.NodeOptions;
 import io.swarmdns.server.daemon.ServerVersion;
 import io.swarmdns.server.log.Logging;
+import io.swarmdns.system.Plural;
 import java.io.Console;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -272,13 +273,14 @@ public final class RestoreCommand implements Callable<Integer> {
             saved.vault(), saved.identity(), branches, untilMillis(), now, refused)) {
       refused.forEach(sentence -> out.println("skipped: " + sentence));
       backup.forks().forEach(sentence -> out.println("warning: " + sentence));
-      out.printf("restoring %d zones (%d bytes) ...%n", backup.zones(), backup.bytes());
+      out.printf(
+          "restoring %s (%d bytes) ...%n", Plural.of(backup.zones(), "zone"), backup.bytes());
       backup
           .groups()
           .forEach(group ->
               out.printf(
-                  "  group %d: %d zones, with every edit up to %s%n",
-                  group.number(), group.zones(), group.until()));
+                  "  group %d: %s, with every edit up to %s%n",
+                  group.number(), Plural.of(group.zones(), "zone"), group.until()));
       out.println(
           "any later changes are not in these vaults; other node disks or vaults may have them");
       out.flush();

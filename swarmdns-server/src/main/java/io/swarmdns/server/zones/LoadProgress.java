@@ -1,5 +1,6 @@
 package io.swarmdns.server.zones;
 
+import io.swarmdns.system.Plural;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -81,9 +82,9 @@ final class LoadProgress {
     var line =
         String.format(
             Locale.ROOT,
-            "loaded %d of %d zones, %d %% of %.0f MiB at %.1f MiB/s, %d records",
+            "loaded %d of %s, %d %% of %.0f MiB at %.1f MiB/s, %d records",
             zonesDone,
-            zones,
+            Plural.of(zones, "zone"),
             percent(read, bytes),
             bytes / MEBIBYTE,
             read / MEBIBYTE / seconds,

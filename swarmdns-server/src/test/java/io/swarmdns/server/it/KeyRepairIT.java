@@ -147,7 +147,7 @@ class KeyRepairIT {
       Operator.assertHas(refused.text(), "--signer " + wrong);
       Operator.assertHas(
           restored.restore(n1.vault().toString(), key, "--signer", wrong).mustSucceed(),
-          "restoring 1 zones");
+          "restoring 1 zone (");
 
       restored.start();
       cluster.await("the restored node is ready", restored::isReady);

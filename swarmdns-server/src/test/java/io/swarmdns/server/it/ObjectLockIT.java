@@ -53,7 +53,7 @@ class ObjectLockIT {
       store.objects.keySet().removeAll(old);
       Operator.assertHas(
           cluster.add("restored").restore(vault, home.resolve("alice.key")).mustSucceed(),
-          "restoring 1 zones");
+          "restoring 1 zone (");
       store.locks.forEach(
           (name, end) -> assertEquals(23, Duration.between(Instant.now(), end).toHours(), name));
     }

@@ -40,7 +40,7 @@ class LoadProgressTest {
     progress.startFile(0, file("a.test", MIB));
     progress.read(0, 50L * MIB);
     assertEquals(
-        "loaded 0 of 1 zones, 100 % of 1 MiB at 1.0 MiB/s, 0 records; reading a.test. (100 %)",
+        "loaded 0 of 1 zone, 100 % of 1 MiB at 1.0 MiB/s, 0 records; reading a.test. (100 %)",
         progress.line(SECOND_NANOS));
   }
 
@@ -49,7 +49,7 @@ class LoadProgressTest {
     var progress = new LoadProgress(1, 0, 1, 0);
     progress.startFile(0, file("a.test", 0));
     assertEquals(
-        "loaded 0 of 1 zones, 100 % of 0 MiB at 0.0 MiB/s, 0 records; reading a.test. (100 %)",
+        "loaded 0 of 1 zone, 100 % of 0 MiB at 0.0 MiB/s, 0 records; reading a.test. (100 %)",
         progress.line(SECOND_NANOS));
   }
 }

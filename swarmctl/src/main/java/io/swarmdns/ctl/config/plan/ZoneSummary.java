@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.config.plan;
 
-import io.swarmdns.ctl.output.Plural;
+import io.swarmdns.system.Plural;
 import java.util.Set;
 
 /// The old server's authoritative zones, without the default zones of resolvers.

@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
 final class DueSteps {
   private static final Logger LOG = LoggerFactory.getLogger(DueSteps.class);
 
-  /// A switch that is later than this may come at a time when nobody expects it.
+  /// A switch that is later than this may come at an unexpected time.
   private static final Duration LATENESS_MAX = Duration.ofHours(1);
 
   private static final int STEPS_MAX = 16;
@@ -215,7 +215,7 @@ final class DueSteps {
     return false;
   }
 
-  /// Returns empty if somebody has changed or ended the timed change in the meantime.
+  /// Returns empty if a user has changed or ended the timed change in the meantime.
   private Optional<Attempt> fallback(Attempt rejected, EditOutcome outcome) {
     var change = rejected.change();
     try (var zone = group.store().lease(id).orElse(null)) {

@@ -1,4 +1,4 @@
-package io.swarmdns.ctl.output;
+package io.swarmdns.system;
 
 /// Formats a count with the matching form of its noun, such as "1 zone" or "2,000 zones".
 public final class Plural {

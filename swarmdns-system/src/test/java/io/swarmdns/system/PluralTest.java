@@ -1,4 +1,4 @@
-package io.swarmdns.ctl.output;
+package io.swarmdns.system;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
