@@ -40,7 +40,7 @@ test("a pool's health is shown live, and a steered record follows a forced state
 
   status = 500;
   await see("1 of 3 targets is down");
-  await see(/europe \(n\d\): down; .*500/);
+  await see(/europe \(n\d\).*: down; .*500/);
   await click("Edit pool us");
   await type("Targets", "198.51.100.1\n198.51.100.3 10");
   await submit("Save");

@@ -13,8 +13,9 @@ test("an expired backup leaves a gap in the restorable period", () => {
     { from: 60, until: 100 },
     { from: 10, until: 20 },
   ]);
-  assert.match(restorableText(groups), /and 2 older backups/);
-  assert.match(restorableText([]), /nothing can be restored/);
+  assert.match(restorableText(groups, []), /any moment since .* and 2 older backups/);
+  assert.match(restorableText(groups, [{ code: "journal" }]), /without the most recent changes/);
+  assert.match(restorableText([], []), /nothing can be restored/);
 });
 
 test("messages get local times and buttons, but names, data and commands stay as they are", () => {
@@ -26,4 +27,9 @@ test("messages get local times and buttons, but names, data and commands stay as
     problemText({ message: "it will stop", advice: "to end it, run: swarmctl change cancel a.test. 3fa2c1d0" }),
     "it will stop; to end it, click Cancel at change 3fa2c1d0",
   );
+});
+
+test("the ID of a zone in a view is spelled out, except in data and commands", () => {
+  assert.equal(sentence("a.test..office has no NS records"), "a.test in view office has no NS records");
+  for (const text of ['TXT "a..b"', "Run: swarmctl zone release a.test..office"]) assert.equal(sentence(text), text);
 });

@@ -36,7 +36,7 @@ function zoneChange(zone) {
 
 /** @param {Entry} entry */
 function row({ time_millis, author, node, comment, zones, settings }) {
-  const lines = [...zones.map(zoneChange), ...settings].map((line) => h("div", line));
+  const lines = [...zones.map(zoneChange), ...new Set(settings)].map((line) => h("div", line));
   const rest = lines.splice(LINES_SHOWN_MAX);
   return [
     TIME.format(Number(time_millis)),

@@ -3,7 +3,7 @@
 import { get } from "./api.js";
 import { section } from "./controls.js";
 import { button, copyable, dot, h, heading, put } from "./dom.js";
-import { count } from "./words.js";
+import { count, sentence } from "./words.js";
 
 /** @typedef {{ title: string, state: string, findings: { text: string, command: string }[] }} Check */
 
@@ -21,7 +21,7 @@ function item({ title, state, findings }) {
   return section(
     title,
     h("span", dot(shape), label),
-    findings.map(({ text, command }) => [h("p", text), command && copyable(command)]),
+    findings.map(({ text, command }) => [h("p", sentence(text)), command && copyable(command)]),
   );
 }
 

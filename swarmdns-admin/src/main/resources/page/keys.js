@@ -3,7 +3,7 @@
 
 import { convert, get, isOwner, me, send } from "./api.js";
 import { changeDialog, confirmAccess } from "./controls.js";
-import { button, choice, copyable, dialog, field, h, heading, panel, put, table } from "./dom.js";
+import { button, choice, copyable, dialog, domainName, field, h, heading, panel, put, table } from "./dom.js";
 import { bare, items, scope, sentence, when } from "./words.js";
 import { clients } from "./zone-grants.js";
 
@@ -146,7 +146,7 @@ export async function keys({ again }) {
       button("New TSIG key", () => newTsigKey(again)),
       ["Name.name", "Algorithm.wide"],
       tsig.map((key) => [
-        bare(key.name),
+        domainName(bare(key.name)),
         key.algorithm,
         [
           isOwner() && button("Show secret", () => get(`tsigkeys/${key.id}`).then(showSecret), "bare"),

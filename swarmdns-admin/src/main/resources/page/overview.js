@@ -97,8 +97,9 @@ class Problems {
   }
 
   draw() {
-    const zones =
-      this.#ofZones?.zones.filter(({ origin }) => !this.#ofCluster.some(({ zone }) => zone === origin)) ?? [];
+    const isReported = (/** @type {Zone} */ zone) =>
+      this.#ofCluster.some((problem) => problem.zone === zone.origin || sentence(problem.message) === trouble(zone));
+    const zones = this.#ofZones?.zones.filter((zone) => !isReported(zone)) ?? [];
     const order = ["wrong", "waits", "unknown"];
     const items = [...this.#ofCluster.map(clusterItem), ...zones.map(zoneItem)].sort(
       (a, b) => order.indexOf(a.shape) - order.indexOf(b.shape),

@@ -2,7 +2,7 @@
 
 import { query } from "./api.js";
 import { copyable, h } from "./dom.js";
-import { bare, sentence, when } from "./words.js";
+import { bare, sentence, when, withViewNames } from "./words.js";
 
 /** @import { Problem } from "./api-types.js" */
 
@@ -24,7 +24,7 @@ export const problemId = ({ code, subject }) => `${code} ${subject}`;
 
 /** @param {Problem} problem */
 function viewLink({ zone, manual }) {
-  if (zone) return h("a.link", { href: `#/zone${query({ name: zone })}` }, `Open ${bare(zone)}`);
+  if (zone) return h("a.link", { href: `#/zone${query({ name: zone })}` }, `Open ${withViewNames(bare(zone))}`);
   const [view, label] = VIEWS[manual] ?? [];
   return view && h("a.link", { href: `#/${view}` }, `Open ${label}`);
 }
@@ -32,7 +32,7 @@ function viewLink({ zone, manual }) {
 /** @param {Problem} problem */
 export function problemDetails(problem) {
   const { title, message, remedy, nodes, since_millis, manual } = problem;
-  const command = remedy.match(/run:? (swarm(?:ctl|dnsd) [^;,]*)$/)?.[1];
+  const command = sentence(remedy).match(/run:? (swarm(?:ctl|dnsd) [^;,]*)$/)?.[1];
   const source = nodes.length > 0 ? ` on ${nodes.join(", ")}` : "";
   return h(
     "div.remedy",

@@ -31,15 +31,20 @@ function state(target, status) {
   return [dot(status.up ? "" : "wrong"), status.up ? "up" : "down", since];
 }
 
-function result({ node, region, up, pending, last_error }) {
+/** @param alike the results of the nodes that agree */
+function result(alike) {
+  const [{ up, pending, last_error }] = alike;
   const [colour, word] = pending ? ["waits", "no result"] : up ? ["", "up"] : ["wrong", "down"];
   return h(
     "div",
     dot(colour),
-    `${region ? `${region} (${node})` : node}: ${word}`,
+    `${alike.map(({ node, region }) => (region ? `${region} (${node})` : node)).join(", ")}: ${word}`,
     last_error && h("span.soft", up ? `; last error: ${last_error}` : `; ${last_error}`),
   );
 }
+
+const results = (all) =>
+  [...Map.groupBy(all, ({ up, pending, last_error }) => `${up} ${pending} ${last_error}`).values()].map(result);
 
 const summary = ({ mode, min_healthy }, check) => [
   `Answers contain ${MODES[mode].toLowerCase()}.`,
@@ -150,7 +155,7 @@ class SteeringView {
       [h("code", target.address), (target.weight ?? 1) !== 1 && h("span.soft.weight", ` weight ${target.weight}`)],
       target.weight ?? 1,
       state(target, targets[i]),
-      targets[i].results.length > 0 ? targets[i].results.map(result) : targets[i].last_error,
+      targets[i].results.length > 0 ? results(targets[i].results) : targets[i].last_error,
       mayEdit() && [
         this.#drainButton(target.address, pool, `${target.address} of ${label(pool)}`),
         button(

@@ -87,13 +87,29 @@ const BUTTONS = [
   [/run: swarmctl change confirm \S+ (\w+)/, "click Confirm at change $1"],
   [/run: swarmctl change cancel \S+ (\w+)/, "click Cancel at change $1"],
   [/, for example with: swarmctl change cancel .*/, ", in the list above the records"],
+  [/Review it with swarmctl change list/, "Review it on the zone's page"],
   [/use swarmctl record add$/, "click Add record"],
+  [/hide them with: swarmctl record delete .*/, "delete them in that view"],
+  [/create it with:? swarmctl view create.*/, "create it under Views"],
+  [/create it with:? swarmctl pool create.*/, "create it under Steering"],
+  [/; see swarmctl pool force --help/, ""],
+  [/Set the state to auto with swarmctl pool force/, "Click Set state under Steering, and let the health check decide"],
+  [/run swarmctl explain with/, "click Explain an answer under Steering, and enter"],
+  [/run swarmctl backup now$/, "click Back up now, under Backups"],
+  [/see swarmctl zone history \S+/, "see the zone's history"],
 ];
 
 const withButtons = (advice) => BUTTONS.reduce((text, [command, click]) => text.replace(command, click), advice);
 
+/** Spells out the IDs of zones in views. Quoted record data and commands stay as they are. */
+export const withViewNames = (message) =>
+  message.replace(/"[^"]*"|swarmctl [^;]*|(?<=\w)\.\.([\w-]+)/g, (text, view) => (view ? ` in view ${view}` : text));
+
 /** Prepares a node's message for display. The name of a node or a domain at its start keeps its case. */
-export const sentence = (text) => localTimes(text.replace(/^[a-z](?!\S*(?:\d|\.\S))/, (first) => first.toUpperCase()));
+export function sentence(message) {
+  const text = localTimes(withViewNames(withButtons(message)));
+  return text.replace(/^[a-z](?!\S*(?:\d|\.\S))/, (first) => first.toUpperCase());
+}
 
 /** @param zone the ID or the origin of a zone */
 export function relative(owner, zone) {

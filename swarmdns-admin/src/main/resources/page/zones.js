@@ -7,7 +7,7 @@ import { button, dialog, dot, field, h, heading, panel, put, table, zoneName } f
 import { CHECKED_RECORDS_MAX } from "./findings.js";
 import { newZone, privacyField } from "./new-zone.js";
 import { importText, textFields } from "./review.js";
-import { count, inView, items, number, splitZone, when } from "./words.js";
+import { count, inView, items, number, sentence, splitZone, when } from "./words.js";
 
 const PAGE_SIZE = 100;
 
@@ -33,7 +33,11 @@ export const openZone = (origin) => location.assign(address(origin));
 export function trouble(zone) {
   if (zone.unreachable) return `No node with this zone is reachable. Start a node of placement group ${zone.group}.`;
   if (zone.failure) return `The refresh from the primary server failed and will be retried: ${zone.failure}`;
-  return zone.awaited ? "Waiting for the first transfer from the primary server." : (zone.warnings[0]?.text ?? "");
+  if (zone.awaited) return "Waiting for the first transfer from the primary server.";
+  const text = zone.warnings[0]?.text ?? "";
+  // A finding starts with its owner name, which adds nothing at the apex.
+  const apex = `${splitZone(zone.origin).origin}: `;
+  return sentence(text.startsWith(apex) ? text.slice(apex.length) : text);
 }
 
 export const source = (zone) => zone.primaries.join(", ") || (zone.follows_node && `a file on ${zone.follows_node}`);
