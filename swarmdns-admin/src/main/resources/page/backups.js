@@ -53,7 +53,7 @@ function verdict(all, problems) {
  * @param {BackupHistory} history
  * @param {Status} status
  */
-function vaultTable({ groups }, { backups, damaged }, { problems, nodes }) {
+function vaultTable({ groups }, { backups, damaged }, { problems, nodes, asked_node }) {
   /** @type {Map<string, string>} */
   const faults = new Map(damaged.flatMap(({ holders }) => holders.map((name) => [name, "Has a damaged backup"])));
   for (const { code, subject, title, nodes: reporters } of problems) {
@@ -70,7 +70,7 @@ function vaultTable({ groups }, { backups, damaged }, { problems, nodes }) {
   const rows = [...names].sort().map((name) => {
     const held = backups.filter(({ holders, node }) => !node && holders.includes(name));
     const isReadable = backups.some(({ holders }) => holders.includes(name));
-    const fault = faults.get(name) ?? (isReadable ? "" : "Cannot be read");
+    const fault = faults.get(name) ?? (isReadable ? "" : `Cannot be read from ${asked_node}`);
     return [
       name,
       nodes.some(({ metadata }) => metadata.name === name) ? "Node" : "Outside the cluster",

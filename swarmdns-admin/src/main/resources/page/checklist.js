@@ -21,7 +21,10 @@ function item({ title, state, findings }) {
   return section(
     title,
     h("span", dot(shape), label),
-    findings.map(({ text, command }) => [h("p", sentence(text)), command && copyable(command)]),
+    findings.map(({ text, command }, i) => [
+      h("p", sentence(text)),
+      command && command !== findings[i + 1]?.command && copyable(command),
+    ]),
   );
 }
 

@@ -4,7 +4,7 @@ import { get, query, seesAll, zonePath } from "./api.js";
 import { coverageOf, drillOutcome, restorableText } from "./backup-periods.js";
 import { repeat } from "./controls.js";
 import { dot, h, svg, zoneName } from "./dom.js";
-import { concernsBackups, problemId } from "./problems.js";
+import { concernsBackups, isFailure, problemId } from "./problems.js";
 import { count, number, relative, when } from "./words.js";
 
 /** @import { Backups, Problem, Zone } from "./api-types.js" */
@@ -149,7 +149,9 @@ async function backupState(problems) {
   const { recipients, drill } = await get("backups");
   if (recipients.length === 0) return h("p", dot("waits"), "Backups are not set up, so nothing can be restored.");
   const outcome = drill && drillOutcome(drill);
+  const failure = problems.filter(concernsBackups).find(isFailure);
   return [
+    failure && h("p.problem", dot("wrong"), `${failure.title}.`),
     h("p", restorableText(coverageOf(await get("backup-history"), Date.now()), problems)),
     outcome
       ? h("p.help", dot(outcome.isPassed ? "" : "wrong"), `Drill ${when(drill.time_millis)}: ${outcome.text}.`)

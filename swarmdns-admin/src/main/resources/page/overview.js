@@ -6,7 +6,7 @@ import { followStatus, nodesOf, routesOf, totalRate } from "./cluster-state.js";
 import { repeat } from "./controls.js";
 import { dot, h, heading, update, zoneName } from "./dom.js";
 import { backupSummary, changeSummary, trafficSummary } from "./overview-parts.js";
-import { isFailure, problemId } from "./problems.js";
+import { isFailure, messageOf, problemId } from "./problems.js";
 import { ClusterMap } from "./swarm-map.js";
 import { count, sentence } from "./words.js";
 import { trouble, troubledZones } from "./zones.js";
@@ -44,7 +44,7 @@ const card = (title, view, content) =>
 const clusterItem = (problem) => ({
   shape: isFailure(problem) ? "wrong" : problem.severity === "INFO" ? "unknown" : "waits",
   subject: problem.title || problem.code,
-  text: problem.message,
+  text: messageOf(problem),
   href: `#/swarm${query({ problem: problemId(problem) })}`,
 });
 
@@ -114,7 +114,7 @@ class Problems {
       items.length > shown.length &&
         h(
           "p.help",
-          `${items.length - shown.length} more. All problems: `,
+          "There are more. See all problems and notices: ",
           this.#ofCluster.length > 0 && h("a.link", { href: "#/swarm" }, `${this.#ofCluster.length} of the cluster`),
           this.#ofCluster.length > 0 && zones.length > 0 && ", ",
           zones.length > 0 && h("a.link", { href: "#/zones?only=troubled" }, `${zones.length} in zones`),
@@ -129,7 +129,8 @@ export async function overview({ signal }) {
   /** @type {Status | false} */
   const first = seesAll() && (await get("swarm"));
   const problems = new Problems();
-  const [facts, changes, traffic, backups] = [h("div.facts"), h("div"), h("div"), h("div")];
+  const facts = h("div.facts");
+  const [changes, traffic, backups] = [h("div.loading"), h("div.loading"), h("div.loading")];
   const map = new ClusterMap();
   const body = h(
     "div.overview",

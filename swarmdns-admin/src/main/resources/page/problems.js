@@ -22,6 +22,12 @@ export const concernsBackups = ({ manual }) => manual === "backup.md";
 /** @param {Problem} problem */
 export const problemId = ({ code, subject }) => `${code} ${subject}`;
 
+/**
+ * A message does not name the node that reports it.
+ * @param {Problem} problem
+ */
+export const messageOf = ({ message, nodes }) => (nodes.length === 1 ? `At ${nodes[0]}: ${message}` : message);
+
 /** @param {Problem} problem */
 function viewLink({ zone, manual }) {
   if (zone) return h("a.link", { href: `#/zone${query({ name: zone })}` }, `Open ${withViewNames(bare(zone))}`);
@@ -31,14 +37,14 @@ function viewLink({ zone, manual }) {
 
 /** @param {Problem} problem */
 export function problemDetails(problem) {
-  const { title, message, remedy, nodes, since_millis, manual } = problem;
+  const { title, remedy, nodes, since_millis, manual } = problem;
   const command = sentence(remedy).match(/run:? (swarm(?:ctl|dnsd) [^;,]*)$/)?.[1];
-  const source = nodes.length > 0 ? ` on ${nodes.join(", ")}` : "";
+  const source = nodes.length > 1 ? ` on ${nodes.join(", ")}` : "";
   return h(
     "div.remedy",
     { tabindex: -1, "data-problem": problemId(problem) },
     title && h("b", title),
-    h("p", `${sentence(message)}.`),
+    h("p", `${sentence(messageOf(problem))}.`),
     remedy && h("p", `${sentence(remedy)}. `),
     command && copyable(command),
     h(

@@ -100,7 +100,7 @@ async function secondaryServers() {
     [dot(zones_behind > 0 || problem ? "waits" : ""), setting.address],
     [zones_behind > 0 ? `${count(zones_behind, "zone")} behind` : "up to date", problem && `: ${problem}`],
   ]);
-  return rows.length > 0 && panel("Secondary servers", table(["Server", "State"], rows));
+  return rows.length > 0 && panel("Secondary servers", table(["Server.state", "State"], rows));
 }
 
 function addNode() {
