@@ -742,6 +742,13 @@ class EditCommandsTest {
   }
 
   @Test
+  void onlyAnOlderNodeListsRecordsWithoutTheirTimedChanges() {
+    assertEquals(0, cli.run("record", "list", "example.org").code());
+    cluster.timedChangeError = Status.RESOURCE_EXHAUSTED;
+    assertEquals(1, cli.run("record", "list", "example.org").code());
+  }
+
+  @Test
   void aFailedReadOfDisabledRecordsStopsADeletion() {
     cluster.readErrors.addAll(List.of(Status.RESOURCE_EXHAUSTED, Status.RESOURCE_EXHAUSTED));
     assertEquals(1, cli.run("record", "list", "example.org").code());

@@ -28,6 +28,7 @@ import io.swarmdns.proto.ImportRequest;
 import io.swarmdns.proto.IssuerStatus;
 import io.swarmdns.proto.ListDeletedZonesReply;
 import io.swarmdns.proto.ListDeletedZonesRequest;
+import io.swarmdns.proto.ListTimedChangesRequest;
 import io.swarmdns.proto.ListZonesReply;
 import io.swarmdns.proto.ListZonesRequest;
 import io.swarmdns.proto.LiveOutcome;
@@ -45,6 +46,7 @@ import io.swarmdns.proto.StatusRequest;
 import io.swarmdns.proto.SwarmStatus;
 import io.swarmdns.proto.TextPiece;
 import io.swarmdns.proto.TextProblem;
+import io.swarmdns.proto.TimedChangeList;
 import io.swarmdns.proto.Wait;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneInfo;
@@ -113,6 +115,14 @@ final class FakeAdminService extends AdminGrpc.AdminImplBase {
 
   /// The errors of the next reads. Later reads fail as on a node that lacks the call.
   final Queue<Status> readErrors = new ConcurrentLinkedQueue<>();
+
+  Status timedChangeError = Status.UNIMPLEMENTED;
+
+  @Override
+  public void listTimedChanges(
+      ListTimedChangesRequest request, StreamObserver<TimedChangeList> to) {
+    to.onError(timedChangeError.asException());
+  }
 
   @Override
   public void readZone(ReadZoneRequest request, StreamObserver<ZonePiece> to) {
