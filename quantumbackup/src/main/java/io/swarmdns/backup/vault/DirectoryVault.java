@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -40,6 +41,10 @@ public final class DirectoryVault extends OwnVault {
   private static final long RESERVE_STEP_BYTES = 1 << 20;
 
   private final Path directory;
+
+  /// The directory, or one of its parents, that must exist already.
+  private final Optional<Path> required;
+
   private final Room allowed;
   private final CapacityGuard capacity;
   private final ExclusiveRename names;
@@ -59,10 +64,22 @@ public final class DirectoryVault extends OwnVault {
   }
 
   DirectoryVault(Path directory, Room capacity, ExclusiveRename.Links links) {
+    this(directory, Optional.empty(), capacity, links);
+  }
+
+  private DirectoryVault(
+      Path directory, Optional<Path> required, Room capacity, ExclusiveRename.Links links) {
     this.directory = directory;
+    this.required = required;
     allowed = capacity;
     this.capacity = new CapacityGuard(this, capacity);
     names = new ExclusiveRename(directory.resolve(DRAFTS).resolve(LOCK), links);
+  }
+
+  /// Creates a vault whose writes fail while the directory is missing. A directory that was created
+  /// again after an unmount would receive the later backups on the wrong disk.
+  static DirectoryVault inExisting(Path directory) {
+    return new DirectoryVault(directory, Optional.of(directory), Room.ALL, Files::createLink);
   }
 
   public Path directory() {
@@ -75,7 +92,24 @@ public final class DirectoryVault extends OwnVault {
 
   @Override
   public DirectoryVault part(String name) {
-    return new DirectoryVault(directory.resolve(PARTS).resolve(name), allowed);
+    return new DirectoryVault(
+        directory.resolve(PARTS).resolve(name), required, allowed, Files::createLink);
+  }
+
+  private Path createDirectories(Path below) throws IOException {
+    if (required.isEmpty()) {
+      return Files.createDirectories(below);
+    }
+    Path next = required.get();
+    for (Path name : next.relativize(below)) {
+      next = next.resolve(name);
+      try {
+        Files.createDirectory(next);
+      } catch (FileAlreadyExistsException _) {
+        // If it is not a directory, the next step fails.
+      }
+    }
+    return below;
   }
 
   @Override
@@ -217,7 +251,7 @@ public final class DirectoryVault extends OwnVault {
   public void putAside(ObjectName name) throws IOException {
     Path target = directory.resolve(ASIDE).resolve(name.text());
     // Every object name has a directory part.
-    Files.createDirectories(Objects.requireNonNull(target.getParent()));
+    createDirectories(Objects.requireNonNull(target.getParent()));
     capacity.remove(size(name));
     Files.move(path(name), target, StandardCopyOption.REPLACE_EXISTING);
     Files.setLastModifiedTime(target, FileTime.from(Instant.now()));
@@ -287,7 +321,7 @@ public final class DirectoryVault extends OwnVault {
 
   /// Starts writing an object, which gets its name when it is complete.
   public Draft draft() throws IOException {
-    Path drafts = Files.createDirectories(directory.resolve(DRAFTS));
+    Path drafts = createDirectories(directory.resolve(DRAFTS));
     return new Draft(drafts.resolve(UUID.randomUUID().toString()));
   }
 
@@ -378,7 +412,7 @@ public final class DirectoryVault extends OwnVault {
     /// Creates a directory and syncs its parents, so that the directory survives a power failure.
     private void makeDurable(Path made) throws IOException {
       if (!Files.isDirectory(made)) {
-        Files.createDirectories(made);
+        createDirectories(made);
         for (Path above = made.getParent();
             above != null && above.startsWith(directory);
             above = above.getParent()) {

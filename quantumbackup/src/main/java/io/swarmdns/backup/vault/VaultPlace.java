@@ -1,5 +1,6 @@
 package io.swarmdns.backup.vault;
 
+import io.swarmdns.system.Internal;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +18,12 @@ public sealed interface VaultPlace {
 
   /// Opens the vault. An unreachable vault is not detected until the first request.
   OwnVault open();
+
+  /// Opens the vault, which then never creates its own directory.
+  @Internal
+  default OwnVault openExisting() {
+    return open();
+  }
 
   /// Opens the vault for reading. The location may also be a directory that contains the vault,
   /// such as a node's data directory or the root of its disk.
@@ -64,6 +71,12 @@ public sealed interface VaultPlace {
     @Override
     public DirectoryVault open() {
       return new DirectoryVault(path);
+    }
+
+    @Internal
+    @Override
+    public DirectoryVault openExisting() {
+      return DirectoryVault.inExisting(path);
     }
 
     @Override

@@ -39,6 +39,20 @@ class DirectoryVaultTest {
     assertArrayEquals(new byte[] {1}, vault().read(POINT, 10));
   }
 
+  @Test
+  void aDirectoryThatDisappearsDuringAWriteIsNotCreatedAgain() throws IOException {
+    Path mounted = Files.createDirectory(directory.resolve("mounted"));
+    var vault = new VaultPlace.Directory(mounted).openExisting();
+    assertTrue(vault.part("a").put(POINT, new byte[] {1}));
+    try (var draft = vault.draft()) {
+      Files.move(mounted, directory.resolve("unmounted"));
+      assertThrows(IOException.class, () -> draft.keepAs(POINT));
+    }
+    assertThrows(IOException.class, () -> vault.put(POINT, new byte[] {1}));
+    assertThrows(IOException.class, () -> vault.part("a").put(POINT, new byte[] {1}));
+    assertFalse(Files.exists(mounted));
+  }
+
   /// Simulates a file system such as exFAT, where link(2) is not permitted.
   private DirectoryVault vaultWithoutLinks() {
     return new DirectoryVault(

@@ -65,7 +65,7 @@ final class ExternalVault implements Vault {
       }
       var vault = opened;
       if (vault == null) {
-        vault = SwarmPart.of(place.open(), cluster);
+        vault = SwarmPart.of(place.openExisting(), cluster);
         opened = vault;
       }
       return request.send(vault);
