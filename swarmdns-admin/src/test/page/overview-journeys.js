@@ -59,6 +59,7 @@ test("the overview fits on one screen, and leads from a problem to its remedy", 
 test("choosing a moment on the timeline gives the restore command", async () => {
   await visit("backups");
   await see("No fault found");
+  await see(/\d backups?, since /);
   await page.getByLabel("Moment to restore").fill("2020-01-01T00:00");
   await see("No backup is that old");
   await page.getByLabel("Moment on the timeline").press("End");

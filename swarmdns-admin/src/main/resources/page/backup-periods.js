@@ -62,4 +62,4 @@ export function drillOutcome({ failure, differing, zones }) {
 }
 
 /** @param {number} group */
-export const groupName = (group) => (group === 0 ? "Zones and settings" : `Placement group ${group}`);
+export const groupName = (group) => (group === 0 ? "Settings and group 0" : `Placement group ${group}`);

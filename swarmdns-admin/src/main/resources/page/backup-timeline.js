@@ -42,7 +42,7 @@ export class BackupTimeline {
     h("div.timeline", this.#rows, this.#cursor, this.#slider),
     h(
       "ul.legend",
-      h("li", h("i.key.backup"), "backup"),
+      h("li", h("i.key.backup"), "backup, at its last change"),
       h("li", h("i.key.period"), "journal of every change"),
       h("li", h("i.key.drill"), "passed drill"),
       h("li", h("i.key.drill.failed"), "failed drill"),
@@ -161,7 +161,7 @@ export class BackupTimeline {
     const until = new Date(time).toISOString().replace(/\.\d+/, "");
     return [
       gaps,
-      h("p", "To restore one zone, after a preview:"),
+      h("p", "To restore one zone, after a preview (the commands give the time in UTC):"),
       copyable(`swarmctl backup restore --zone ZONE --key KEY_FILE --until ${until}`),
       h("p", "To restore the whole cluster on a new machine:"),
       copyable(`swarmdnsd restore --from VAULT --key KEY_FILE --until ${until}`),

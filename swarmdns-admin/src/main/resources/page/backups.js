@@ -7,10 +7,10 @@ import { BackupTimeline } from "./backup-timeline.js";
 import { followStatus } from "./cluster-state.js";
 import { button, copyable, dot, h, heading, news, panel, table, update } from "./dom.js";
 import { concernsBackups, isFailure, problemDetails, problemId } from "./problems.js";
-import { count, number, sentence, when } from "./words.js";
+import { count, moment, number, sentence, when } from "./words.js";
 
 /** @import { Backups, Problem, Saved, Status } from "./api-types.js" */
-/** @import { BackupHistory, Drill } from "./backup-periods.js" */
+/** @import { BackupHistory, Drill, KeptBackup } from "./backup-periods.js" */
 /** @import { Context } from "./controls.js" */
 
 /**
@@ -21,7 +21,7 @@ import { count, number, sentence, when } from "./words.js";
 const row = (contents, saved, journal) => [
   contents,
   saved ? when(saved.time_millis) : "never",
-  journal && when(journal.time_millis),
+  journal ? when(journal.time_millis) : h("span.soft.wide", "none"),
   saved && `${saved.nodes.toSorted().join(", ")} (${count(saved.regions, "region")})`,
   saved && `${number(Math.ceil(Number(saved.bytes) / 1000))} kB`,
 ];
@@ -44,7 +44,19 @@ function verdict(all, problems) {
   const saved = all.groups.flatMap((group) => group.saved ?? []).filter(({ asked }) => asked >= all.asked);
   if (saved.length < all.groups.length) return "A backup is in progress";
   const time = Math.min(...saved.map(({ time_millis }) => Number(time_millis)));
-  return `Backed up ${when(time)}, with copies in ${count(Math.min(...saved.map(({ regions }) => regions)), "region")}`;
+  const regions = Math.min(...saved.map(({ regions }) => regions));
+  return `Zones backed up ${when(time)}, with copies in ${count(regions, "region")}`;
+}
+
+/**
+ * A vault that was added or emptied receives only the newest backups, so it restores a shorter period than the cluster.
+ * @param {KeptBackup[]} held
+ * @param {number} total
+ */
+function contentsOf(held, total) {
+  const oldest = Math.min(...held.map(({ time_millis }) => Number(time_millis)));
+  const amount = held.length < total ? `${number(held.length)} of ${count(total, "backup")}` : count(total, "backup");
+  return `${amount}, since ${moment(oldest)}`;
 }
 
 /**
@@ -75,12 +87,16 @@ function vaultTable({ groups }, { backups, damaged }, { problems, nodes, asked_n
       name,
       nodes.some(({ metadata }) => metadata.name === name) ? "Node" : "Outside the cluster",
       [dot(fault ? "wrong" : ""), fault ? sentence(fault) : "No fault found"],
-      held.length > 0 && count(held.length, "backup"),
+      held.length > 0 && contentsOf(held, backups.filter(({ node }) => !node).length),
     ];
   });
   return [
     table(["Vault.name", "Kind.soft", "State", "Contents"], rows, "stacked"),
-    h("p.help.more", "Nodes verify their own copies weekly, and an outside vault after each backup and every hour."),
+    h(
+      "p.help.more",
+      "Nodes verify their own copies weekly, and an outside vault after each backup and every hour. ",
+      "A new or emptied vault receives the newest backups, but not the older ones.",
+    ),
     rows.every(([, kind]) => kind === "Node") && [
       h(
         "p",

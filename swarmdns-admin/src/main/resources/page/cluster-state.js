@@ -3,9 +3,10 @@
 
 import { events } from "./api.js";
 import { obstacle } from "./banner.js";
+import { isFailure } from "./problems.js";
 import { count, when } from "./words.js";
 
-/** @import { NodeStatus, Status, Trail } from "./api-types.js" */
+/** @import { NodeStatus, Problem, Status, Trail } from "./api-types.js" */
 
 /**
  * @typedef {object} ClusterNode
@@ -84,13 +85,17 @@ function rateOf(name, counter) {
 /**
  * @param {NodeStatus} node
  * @param {number} lag
+ * @param {Problem[]} problems
  */
-function condition({ liveness, digest_differs, draining, metadata }, lag) {
+function condition({ liveness, digest_differs, draining, metadata }, lag, problems) {
   if (liveness === "SILENT") return ["wrong", "unreachable"];
   if (obstacle.isUnknown) return ["waits", "unknown"];
   if (digest_differs) return ["wrong", "zone data differs"];
   if (metadata.phase !== "READY")
     return ["waits", draining || metadata.phase === "DRAINING" ? "draining" : "catching up"];
+  // A failure that several nodes report, such as that of a vault, has its cause elsewhere.
+  if (problems.some((problem) => isFailure(problem) && problem.nodes.join() === metadata.name))
+    return ["wrong", "reports a failure"];
   if (lag > LAG_TOLERATED) return ["waits", `${count(lag, "change")} behind`];
   return metadata.troubles.length === 0 ? ["", "healthy"] : ["waits", "has warnings"];
 }
@@ -109,7 +114,7 @@ export const nodesOf = (status) =>
   status.nodes.map((node) => {
     const { name, region, version, swarm_host } = node.metadata;
     const lag = Math.max(0, Number(status.committed_index) - Number(node.applied_index));
-    const [shape, state] = condition(node, lag);
+    const [shape, state] = condition(node, lag, status.problems);
     const isSilent = node.liveness === "SILENT";
     const silentMillis = node.never_heard ? 0 : Number(node.last_heard_millis_ago);
     return {

@@ -182,7 +182,7 @@ export class ClusterMap {
     this.#lines.ariaLabel = `${count(this.#routes.length, "route")}: ${busy.length} relaying queries, ${broken.length} broken`;
     update(
       this.#lines,
-      [...idle, ...broken, ...busy]
+      [...idle, ...busy, ...broken]
         .filter((route) => this.#isShown(route))
         .map((route) => routeLine(route, port(route.from), port(route.to), right.left - left.right)),
     );

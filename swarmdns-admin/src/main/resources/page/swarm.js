@@ -16,7 +16,7 @@ import { count, number, sentence } from "./words.js";
 
 const ROUTES_LISTED_MAX = 30;
 const ROUTE_ORDER = ["broken", "busy", "idle"];
-const SECONDARIES_REFRESH_MILLIS = 10_000;
+const REFRESH_MILLIS = 10_000;
 
 /** @param {ClusterNode[]} nodes */
 function nodeTable(nodes) {
@@ -89,6 +89,9 @@ function verdict(status) {
     silent.length > 0
       ? `${silent.join(", ")} ${silent.length === 1 ? "is" : "are"} unreachable`
       : count(status.nodes.length, "node");
+  const cutOff = status.problems.filter(({ code }) => code === "leader-link").flatMap((problem) => problem.nodes);
+  if (!obstacle.problem && cutOff.length > 0)
+    return `${nodes}; some changes fail at ${[...new Set(cutOff)].join(", ")}`;
   const isSealed = status.problems.some(({ code }) => code === "key-seal");
   return `${nodes}; ${obstacle.problem?.toLowerCase() ?? `${isSealed ? "only unsigned" : "all"} zones can be changed`}`;
 }
@@ -103,6 +106,29 @@ async function secondaryServers() {
   return rows.length > 0 && panel("Secondary servers", table(["Server.state", "State"], rows));
 }
 
+/** Explains the relayed queries. Without further groups, every node holds all zones. */
+async function placementGroups() {
+  /** @type {{ groups: { group: number, zones: string, nodes: { node: string, ready: boolean }[] }[] }} */
+  const { groups } = await get("groups");
+  const rows = groups
+    .filter(({ group }) => group > 0)
+    .map(({ group, zones, nodes }) => [
+      group,
+      number(zones),
+      nodes.map(({ node, ready }) => (ready ? node : `${node} (not ready)`)).join(", "),
+    ]);
+  return (
+    rows.length > 0 &&
+    panel("Placement groups", [
+      table(["Group", "Zones", "Held by"], rows),
+      h(
+        "p.help.more",
+        "The holders of a group elect their own leader, and the other nodes relay its queries to them. Every node holds group 0.",
+      ),
+    ])
+  );
+}
+
 function addNode() {
   dialog("Add a node", [
     h("p", "Create a join token on a primary node:"),
@@ -115,12 +141,17 @@ function addNode() {
 /** @param {Context} context */
 export async function swarm({ parameters, signal }) {
   const [title, facts, map] = [heading(), h("div.facts"), new ClusterMap()];
-  const [list, alerts, routeList, others] = [h("div"), h("div.panel"), h("div"), h("div.panel")];
+  const [list, routeList] = [h("div"), h("div")];
+  const [alerts, groups, others] = [h("div.panel"), h("div.panel"), h("div.panel")];
   const body = h(
     "div",
     alerts,
     h("section.panel", h("div.title", h("h2", "Nodes"), button("Add a node", addNode)), list),
-    h("div.swarm", panel("Gossip and pheromone routing", map.element), h("div", panel("Routes", routeList), others)),
+    h(
+      "div.swarm",
+      h("div", panel("Gossip and pheromone routing", map.element), groups),
+      h("div", panel("Routes", routeList), others),
+    ),
   );
   title.setAttribute("aria-live", "polite");
   followStatus(await get("swarm"), signal, (status) => {
@@ -139,7 +170,8 @@ export async function swarm({ parameters, signal }) {
     update(routeList, routeTable(routes));
     map.show(nodes, routes);
   });
-  repeat(signal, SECONDARIES_REFRESH_MILLIS, others, secondaryServers);
+  repeat(signal, REFRESH_MILLIS, groups, placementGroups);
+  repeat(signal, REFRESH_MILLIS, others, secondaryServers);
   for (const each of alerts.querySelectorAll(".remedy")) {
     each.toggleAttribute("autofocus", each.dataset.problem === parameters.problem);
   }

@@ -93,7 +93,7 @@ public enum ProblemKind {
       CRITICAL,
       "troubleshooting",
       "Changes cannot reach the leader",
-      "Check that this node reaches the leader's peer port, also with large packets"),
+      "Send changes to another node. Check the firewalls and the MTU between the reporting node and the leader's peer port, by default TCP 7531"),
   NO_HOLDER(
       CRITICAL,
       "routing",
@@ -103,7 +103,7 @@ public enum ProblemKind {
       WARNING,
       "routing",
       "A node cannot relay queries to a running peer",
-      "Check that this node reaches the other node's peer port, also with large packets"),
+      "Queries use the other routes. Check the firewalls and the MTU between the reporting node and the other node's peer port, by default TCP 7531"),
   NO_COMMITS(
       CRITICAL,
       "troubleshooting",
