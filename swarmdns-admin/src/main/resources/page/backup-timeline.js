@@ -42,7 +42,7 @@ export class BackupTimeline {
     h("div.timeline", this.#rows, this.#cursor, this.#slider),
     h(
       "ul.legend",
-      h("li", h("i.key.backup"), "backup, at its last change"),
+      h("li", h("i.key.backup"), "backup (dated by its last change)"),
       h("li", h("i.key.period"), "journal of every change"),
       h("li", h("i.key.drill"), "passed drill"),
       h("li", h("i.key.drill.failed"), "failed drill"),

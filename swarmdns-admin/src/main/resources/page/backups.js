@@ -85,7 +85,7 @@ function vaultTable({ groups }, { backups, damaged }, { problems, nodes, asked_n
     const fault = faults.get(name) ?? (isReadable ? "" : `Cannot be read from ${asked_node}`);
     return [
       name,
-      nodes.some(({ metadata }) => metadata.name === name) ? "Node" : "Outside the cluster",
+      nodes.some(({ metadata }) => metadata.name === name) ? "Node" : "External",
       [dot(fault ? "wrong" : ""), fault ? sentence(fault) : "No fault found"],
       held.length > 0 && contentsOf(held, backups.filter(({ node }) => !node).length),
     ];
@@ -94,7 +94,7 @@ function vaultTable({ groups }, { backups, damaged }, { problems, nodes, asked_n
     table(["Vault.name", "Kind.soft", "State", "Contents"], rows, "stacked"),
     h(
       "p.help.more",
-      "Nodes verify their own copies weekly, and an outside vault after each backup and every hour. ",
+      "Nodes verify their own copies weekly, and an external vault after each backup and every hour. ",
       "A new or emptied vault receives the newest backups, but not the older ones.",
     ),
     rows.every(([, kind]) => kind === "Node") && [

@@ -42,7 +42,7 @@ export function problemDetails(problem) {
   const source = nodes.length > 1 ? ` on ${nodes.join(", ")}` : "";
   return h(
     "div.remedy",
-    { tabindex: -1, "data-problem": problemId(problem) },
+    { tabindex: -1 },
     title && h("b", title),
     h("p", `${sentence(messageOf(problem))}.`),
     remedy && h("p", `${sentence(remedy)}. `),

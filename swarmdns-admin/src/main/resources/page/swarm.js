@@ -6,11 +6,11 @@ import { followStatus, nodesOf, routesOf, totalRate } from "./cluster-state.js";
 import { repeat } from "./controls.js";
 import { button, copyable, dialog, dot, h, heading, news, panel, table, update } from "./dom.js";
 import { otherPages } from "./other-nodes.js";
-import { isFailure, problemDetails } from "./problems.js";
+import { isFailure, problemDetails, problemId } from "./problems.js";
 import { ClusterMap } from "./swarm-map.js";
 import { count, number, sentence } from "./words.js";
 
-/** @import { Status } from "./api-types.js" */
+/** @import { Problem, Status } from "./api-types.js" */
 /** @import { ClusterNode, Route } from "./cluster-state.js" */
 /** @import { Context } from "./controls.js" */
 
@@ -71,13 +71,21 @@ function routeTable(routes) {
   ];
 }
 
-/** @param {Status} status */
-function problems({ problems: all }) {
+/**
+ * @param {Status} status
+ * @param {string | undefined} selected the ID of the problem that a link has led to
+ */
+function problems({ problems: all }, selected) {
+  const details = (/** @type {Problem} */ problem) => {
+    const element = problemDetails(problem);
+    element.toggleAttribute("autofocus", problemId(problem) === selected);
+    return element;
+  };
   const failures = all.filter(isFailure);
   const warnings = all.filter((problem) => !isFailure(problem));
   return [
-    failures.length > 0 && panel("Failures", news(failures.map(problemDetails), "wrong")),
-    panel("Warnings", news(warnings.map(problemDetails)) || h("p.soft", "None.")),
+    failures.length > 0 && panel("Failures", news(failures.map(details), "wrong")),
+    panel("Warnings", news(warnings.map(details)) || h("p.soft", "None.")),
   ];
 }
 
@@ -123,7 +131,7 @@ async function placementGroups() {
       table(["Group", "Zones", "Held by"], rows),
       h(
         "p.help.more",
-        "The holders of a group elect their own leader, and the other nodes relay its queries to them. Every node holds group 0.",
+        "The holders of a group elect their own leader, and the other nodes relay its queries to them. Every node holds group 0. The zone list marks the zones of the other groups.",
       ),
     ])
   );
@@ -165,16 +173,13 @@ export async function swarm({ parameters, signal }) {
       h("span", `as ${obstacle.isUnknown ? "last " : ""}seen by ${status.asked_node}`),
     );
     body.classList.toggle("outdated", Boolean(obstacle.isUnknown));
-    update(alerts, problems(status));
+    update(alerts, problems(status, parameters.problem));
     update(list, nodeTable(nodes));
     update(routeList, routeTable(routes));
     map.show(nodes, routes);
   });
   repeat(signal, REFRESH_MILLIS, groups, placementGroups);
   repeat(signal, REFRESH_MILLIS, others, secondaryServers);
-  for (const each of alerts.querySelectorAll(".remedy")) {
-    each.toggleAttribute("autofocus", each.dataset.problem === parameters.problem);
-  }
   const checklist = h("a.link.push", { href: "#/checklist" }, "Production checklist");
   return [h("div.head", title, checklist, facts), body];
 }

@@ -54,7 +54,10 @@ function status(zone) {
 function row(zone) {
   const isLoaded = !zone.unreachable && !zone.awaited;
   return [
-    h("a", { href: address(zone.origin) }, zoneName(zone)),
+    [
+      h("a", { href: address(zone.origin) }, zoneName(zone)),
+      zone.group > 0 && [" ", h("span.mark", `group ${zone.group}`)],
+    ],
     status(zone),
     isLoaded && number(zone.records),
     isLoaded && (zone.is_signed ? "Signed" : h("span.soft", "Unsigned")),

@@ -61,7 +61,8 @@ final class ExternalVault implements Vault {
     requestNanos.put(Thread.currentThread(), nanoTime.getAsLong());
     try {
       if (!place.isThere()) {
-        throw new IOException("the directory does not exist; create or mount it");
+        throw new IOException(
+            "the directory does not exist; mount its file system, or create it there");
       }
       var vault = opened;
       if (vault == null) {

@@ -82,10 +82,11 @@ public record ClusterHealth(ClusterContext context, ClockSkewMonitor clocks) {
               .withReleasedCode("editor " + group.number()));
     }
     if (group.cannotForward().getAsBoolean()) {
+      var leader = group.reachableLeader().map(name -> " (" + name + ")").orElse("");
       warnings.add(
           new NodeWarning(
               ProblemKind.LEADER_LINK,
-              "changes cannot be forwarded to the leader of placement " + subject));
+              "changes cannot be forwarded to the leader" + leader + " of placement " + subject));
     }
     return warnings;
   }
