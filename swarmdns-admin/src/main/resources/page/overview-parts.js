@@ -6,6 +6,7 @@ import { repeat } from "./controls.js";
 import { dot, h, svg, zoneName } from "./dom.js";
 import { concernsBackups, isFailure, problemId } from "./problems.js";
 import { count, number, relative, when } from "./words.js";
+import { ownZones } from "./zones.js";
 
 /** @import { Backups, Problem, Zone } from "./api-types.js" */
 
@@ -85,11 +86,14 @@ async function recentInCluster() {
     });
 }
 
-/** @returns {Promise<{ zones: Zone[], more: boolean }>} */
-const lastChangedZones = (/** @type {number} */ limit) => get(`overview${query({ sort: "-changed", limit })}`);
+/** @returns {Promise<Zone[] | undefined>} nothing if the user has too many zones */
+const lastChangedZones = async () => (await ownZones())?.toSorted((a, b) => b.changed_millis - a.changed_millis);
 
 async function recentInOwnZones() {
-  return (await lastChangedZones(RECENT_MAX)).zones
+  const zones = await lastChangedZones();
+  if (!zones) return [h("li", h("a.link", { href: "#/zones?only=changed" }, "Zones that were changed in 24 hours"))];
+  return zones
+    .slice(0, RECENT_MAX)
     .filter(({ changed_by }) => changed_by)
     .map((zone) =>
       timedRow(zone.changed_millis, zoneLink(zone.origin, { tab: "history" }), ` changed by ${zone.changed_by}`),
@@ -134,8 +138,10 @@ export async function trafficSummary() {
     const traffic = await get("stats?since=1d");
     return [h("p", trafficText(traffic)), bars(traffic)];
   }
-  const { zones, more } = await lastChangedZones(TRAFFIC_ZONES_MAX);
-  const parts = zones.map(async (zone) => {
+  const zones = await lastChangedZones();
+  if (!zones) return h("p.help", "For the traffic of a zone, open it and click Traffic.");
+  const more = zones.length > TRAFFIC_ZONES_MAX;
+  const parts = zones.slice(0, TRAFFIC_ZONES_MAX).map(async (zone) => {
     const traffic = await get(`${zonePath(zone.origin)}/stats?since=1d`);
     const link = h("a.link", { href: `#/traffic${query({ zone: zone.origin })}` }, zoneName(zone));
     return [h("p", link, ": ", trafficText(traffic)), bars(traffic)];

@@ -14,7 +14,7 @@ const PAGE_SIZE = 100;
 /** Sorting and counting read every zone, so a cluster with more zones does this only when the user requests it. */
 const SCANNED_MAX = 10_000;
 
-const OWN_ZONES_COUNTED_MAX = 1_000;
+const OWN_ZONES_MAX = 1_000;
 
 /** For each sortable column, the order that the first click selects. */
 const ORDERS = { Zone: "name", Records: "-records", "Last change": "-changed" };
@@ -180,10 +180,23 @@ function recordSearch(text, cluster) {
   return records;
 }
 
-/** Counts the records of a user who is limited to some zones, and who therefore cannot read the cluster's status. */
-async function ownRecords() {
-  const { zones, more } = await get(`overview${query({ limit: OWN_ZONES_COUNTED_MAX, without_dnssec: true })}`);
-  return more ? Infinity : zones.reduce((sum, { records }) => sum + Number(records), 0);
+/** The parts of the overview load at the same time, and share this request. */
+let ownZonesRequest;
+
+/**
+ * Lists the zones of a user who is limited to some, and who therefore cannot read the cluster's status.
+ * @returns {Promise<any[] | undefined>} nothing if there are too many to summarize
+ */
+export function ownZones() {
+  ownZonesRequest ??= get(`overview${query({ limit: OWN_ZONES_MAX })}`).finally(() => {
+    ownZonesRequest = undefined;
+  });
+  return ownZonesRequest.then(({ zones, more }) => (more ? undefined : zones));
+}
+
+async function ownSize() {
+  const zones = await ownZones();
+  return { zones: zones?.length ?? Infinity, records: zones?.reduce((sum, zone) => sum + Number(zone.records), 0) };
 }
 
 /**
@@ -193,8 +206,9 @@ async function ownRecords() {
  */
 export async function troubledZones(cluster) {
   const note = "The records of so many zones are checked only on request, under Zones > With problems.";
-  if (cluster.zones > SCANNED_MAX) return { zones: [], note };
-  const findings = (cluster ? cluster.records : await ownRecords()) <= CHECKED_RECORDS_MAX;
+  const size = cluster || (await ownSize());
+  if (size.zones > SCANNED_MAX) return { zones: [], note };
+  const findings = size.records <= CHECKED_RECORDS_MAX;
   const troubled = await get(`overview${query({ only: "troubled", findings })}`);
   return findings ? troubled : { ...troubled, note };
 }

@@ -283,6 +283,15 @@ class HiddenZonesTest {
             .contains("has a public problem"));
   }
 
+  @Test
+  void aListCanBeLimitedToSubtrees() {
+    assertEquals(
+        List.of("example.net.", PRIVATE),
+        listed(ListZonesRequest.newBuilder().addWithin(PRIVATE).addWithin("net.")));
+    var inView = listed(ListZonesRequest.newBuilder().addWithin("..office"));
+    assertTrue(inView.contains(IN_VIEW) && !inView.contains(PUBLIC), inView::toString);
+  }
+
   private List<String> listed(ListZonesRequest.Builder request) {
     return node.admin().listZones(request.build()).getZonesList().stream()
         .map(ZoneInfo::getOrigin)

@@ -22,10 +22,7 @@ public record ApiZonePager(ApiCall call) {
 
   /// Visits the zones, starting after the zone that the request names, if any.
   public void forEach(ListZonesRequest.Builder request, Visitor visitor) throws IOException {
-    request.setPageSize(PAGE_SIZE / 10);
-    if (call.key().getZonesCount() == 1 && request.getContains().isEmpty()) {
-      request.setContains(call.key().getZones(0));
-    }
+    request.setPageSize(PAGE_SIZE / 10).addAllWithin(call.key().getZonesList());
     ListZonesReply page;
     do {
       page = call.admin().listZones(request.build());

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.ZoneVisibility;
+import io.swarmdns.authority.acl.ZoneSelection;
 import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.proto.ListZonesReply;
@@ -23,6 +24,7 @@ import java.util.Iterator;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /// Lists the zones of one placement group, and returns summary information about each zone.
 public record ZoneInfoHandler(AdminContext context, GroupContext group, ZoneIndex index) {
@@ -41,9 +43,12 @@ public record ZoneInfoHandler(AdminContext context, GroupContext group, ZoneInde
     }
     var contains = request.getContains().toLowerCase(Locale.ROOT);
     var visibility = ZoneVisibility.ofCaller(context);
+    var roots = request.getWithinList().stream().map(Arguments::zone).collect(Collectors.toSet());
+    var within = new ZoneSelection(roots, true);
     return zone ->
         (contains.isEmpty() || zone.toString().contains(contains))
             && (!request.hasView() || zone.view().equals(request.getView()))
+            && (roots.isEmpty() || within.coversPublic(zone))
             && visibility.test(zone);
   }
 

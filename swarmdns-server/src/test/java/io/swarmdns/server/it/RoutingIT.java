@@ -109,7 +109,7 @@ class RoutingIT {
         group.get("bytes").getAsLong() > 750 && group.get("queries").getAsLong() >= 2,
         group::toString);
     assertFalse(client.run("group list").contains("omits"));
-    client.run("group spread 1", "of 2 primary nodes");
+    client.run("group spread 1", "with 2 primary nodes per group");
   }
 
   private static void regainGroup(TestCluster cluster, Operator client) throws Exception {
