@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { coverageOf, restorableText } from "../../main/resources/page/backup-periods.js";
-import { moment, problemText, sentence } from "../../main/resources/page/words.js";
+import { moment, problemText, sentence, zoneSentence } from "../../main/resources/page/words.js";
 
 test("an expired backup leaves a gap in the restorable period", () => {
   const kept = (time, has_successor, node = "") => ({ group: 0, node, time_millis: `${time}`, has_successor });
@@ -30,6 +30,7 @@ test("messages get local times and buttons, but names, data and commands stay as
 });
 
 test("the ID of a zone in a view is spelled out, except in data and commands", () => {
-  assert.equal(sentence("a.test..office has no NS records"), "a.test in view office has no NS records");
-  for (const text of ['TXT "a..b"', "Run: swarmctl zone release a.test..office"]) assert.equal(sentence(text), text);
+  assert.equal(zoneSentence("a.test..office has no NS records", "a.test."), "a.test in view office has no NS records");
+  const unchanged = ['TXT "a.test..b"', "'a.test..b' is invalid", "Use 0..255", "Run: swarmctl zone release a.test..b"];
+  for (const text of unchanged) assert.equal(zoneSentence(text, "a.test..office"), text);
 });

@@ -93,7 +93,7 @@ function condition({ liveness, digest_differs, draining, metadata }, lag, proble
   if (digest_differs) return ["wrong", "zone data differs"];
   if (metadata.phase !== "READY")
     return ["waits", draining || metadata.phase === "DRAINING" ? "draining" : "catching up"];
-  // A failure that several nodes report, such as that of a vault, has its cause elsewhere.
+  // If several nodes report a failure, its cause is elsewhere, for example in an external vault.
   if (problems.some((problem) => isFailure(problem) && problem.nodes.join() === metadata.name))
     return ["wrong", "reports a failure"];
   if (lag > LAG_TOLERATED) return ["waits", `${count(lag, "change")} behind`];

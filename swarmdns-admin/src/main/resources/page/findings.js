@@ -2,7 +2,7 @@
 
 import { get, mayEdit, query, zonePath } from "./api.js";
 import { button, h, put } from "./dom.js";
-import { count, problemText, relative, sentence } from "./words.js";
+import { count, problemText, relative, zoneSentence } from "./words.js";
 
 /**
  * @typedef {{ severity: string, owner: string, type: string, data: string, message: string,
@@ -15,9 +15,12 @@ export const CHECKED_RECORDS_MAX = 100_000;
 
 const LISTED_MAX = 3;
 
-/** @param {Finding} finding */
-const hint = ({ severity, message, advice }) =>
-  h(severity === "ERROR" ? "div.hint.problem" : "div.hint", sentence(problemText({ message, advice })));
+/**
+ * @param {Finding} finding
+ * @param {string} zone
+ */
+const hint = ({ severity, message, advice }, zone) =>
+  h(severity === "ERROR" ? "div.hint.problem" : "div.hint", zoneSentence(problemText({ message, advice }), zone));
 
 /** @type {(a: { data?: string }, b: { data?: string }) => boolean} */
 export const isSameData = (a, b) => a.data?.toLowerCase() === b.data?.toLowerCase();
@@ -26,6 +29,7 @@ export class Findings {
   element = h("section.findings", { "aria-label": "Problems" });
   /** @type {Finding[]} */
   #all = [];
+  #origin = "";
   #serial = -1;
   #checks = 0;
   #changed;
@@ -43,7 +47,7 @@ export class Findings {
     return this.#all
       .filter((each) => each.owner === owner && each.type === type)
       .filter((each) => (entries.find((entry) => isSameData(entry, each)) ?? entries[0]).data === data)
-      .map(hint);
+      .map((each) => hint(each, this.#origin));
   }
 
   /** @param {CheckedZone} zone */
@@ -82,8 +86,9 @@ export class Findings {
   #draw(zone, findings, summary) {
     const differs = JSON.stringify(findings) !== JSON.stringify(this.#all);
     this.#all = findings;
+    this.#origin = zone.origin;
     const items = findings.map((each) =>
-      h("div.finding", h("code", `${relative(each.owner, zone.origin)} ${each.type}`), hint(each)),
+      h("div.finding", h("code", `${relative(each.owner, zone.origin)} ${each.type}`), hint(each, zone.origin)),
     );
     this.element.classList.toggle("found", findings.length > 0);
     put(

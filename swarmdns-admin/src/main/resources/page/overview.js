@@ -8,7 +8,7 @@ import { dot, h, heading, update, zoneName } from "./dom.js";
 import { backupSummary, changeSummary, trafficSummary } from "./overview-parts.js";
 import { isFailure, messageOf, problemId } from "./problems.js";
 import { ClusterMap } from "./swarm-map.js";
-import { count, sentence } from "./words.js";
+import { count, zoneSentence } from "./words.js";
 import { trouble, troubledZones } from "./zones.js";
 
 /** @import { Problem, Status, Zone } from "./api-types.js" */
@@ -98,7 +98,9 @@ class Problems {
 
   draw() {
     const isReported = (/** @type {Zone} */ zone) =>
-      this.#ofCluster.some((problem) => problem.zone === zone.origin || sentence(problem.message) === trouble(zone));
+      this.#ofCluster.some(
+        (problem) => problem.zone === zone.origin || zoneSentence(problem.message, zone.origin) === trouble(zone),
+      );
     const zones = this.#ofZones?.zones.filter((zone) => !isReported(zone)) ?? [];
     const order = ["wrong", "waits", "unknown"];
     const items = [...this.#ofCluster.map(clusterItem), ...zones.map(zoneItem)].sort(
@@ -106,7 +108,7 @@ class Problems {
     );
     const shown = items.slice(0, PROBLEMS_LISTED_MAX);
     const row = (/** @type {Item} */ { shape, subject, text, href }) =>
-      h("li", dot(shape), h("div", h("b", subject), h("p.help", sentence(text))), h("a.link", { href }, "Remedy"));
+      h("li", dot(shape), h("div", h("b", subject), h("p.help", text)), h("a.link", { href }, "Remedy"));
     update(this.title, this.#verdict(items));
     update(
       this.list,

@@ -2,7 +2,7 @@
 
 import { query } from "./api.js";
 import { copyable, h } from "./dom.js";
-import { bare, sentence, when, withViewNames } from "./words.js";
+import { bare, sentence, when, zoneSentence } from "./words.js";
 
 /** @import { Problem } from "./api-types.js" */
 
@@ -26,11 +26,12 @@ export const problemId = ({ code, subject }) => `${code} ${subject}`;
  * A message does not name the node that reports it.
  * @param {Problem} problem
  */
-export const messageOf = ({ message, nodes }) => (nodes.length === 1 ? `At ${nodes[0]}: ${message}` : message);
+export const messageOf = ({ message, nodes, zone }) =>
+  zoneSentence(nodes.length === 1 ? `At ${nodes[0]}: ${message}` : message, zone);
 
 /** @param {Problem} problem */
 function viewLink({ zone, manual }) {
-  if (zone) return h("a.link", { href: `#/zone${query({ name: zone })}` }, `Open ${withViewNames(bare(zone))}`);
+  if (zone) return h("a.link", { href: `#/zone${query({ name: zone })}` }, `Open ${zoneSentence(bare(zone), zone)}`);
   const [view, label] = VIEWS[manual] ?? [];
   return view && h("a.link", { href: `#/${view}` }, `Open ${label}`);
 }
@@ -44,7 +45,7 @@ export function problemDetails(problem) {
     "div.remedy",
     { tabindex: -1 },
     title && h("b", title),
-    h("p", `${sentence(messageOf(problem))}.`),
+    h("p", `${messageOf(problem)}.`),
     remedy && h("p", `${sentence(remedy)}. `),
     command && copyable(command),
     h(

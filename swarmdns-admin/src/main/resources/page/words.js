@@ -101,15 +101,20 @@ const BUTTONS = [
 
 const withButtons = (advice) => BUTTONS.reduce((text, [command, click]) => text.replace(command, click), advice);
 
-/** Spells out the IDs of zones in views. Quoted record data and commands stay as they are. */
-export const withViewNames = (message) =>
-  message.replace(/"[^"]*"|swarmctl [^;]*|(?<=\w)\.\.([\w-]+)/g, (text, view) => (view ? ` in view ${view}` : text));
-
 /** Prepares a node's message for display. The name of a node or a domain at its start keeps its case. */
 export function sentence(message) {
-  const text = localTimes(withViewNames(withButtons(message)));
+  const text = localTimes(withButtons(message));
   return text.replace(/^[a-z](?!\S*(?:\d|\.\S))/, (first) => first.toUpperCase());
 }
+
+/**
+ * Prepares a message about a zone, and spells out the zone's ID in any view. Quoted data and commands stay as they are.
+ * @param {string} zone the zone's ID; empty if the message concerns no zone
+ */
+export const zoneSentence = (message, zone) =>
+  sentence(message).replace(/"[^"]*"|'\S*'|swarmctl [^;]*|(\S+\.)\.([\w-]+)/g, (text, origin, view) =>
+    origin === splitZone(zone).origin ? `${bare(origin)} in view ${view}` : text,
+  );
 
 /** @param zone the ID or the origin of a zone */
 export function relative(owner, zone) {

@@ -3,7 +3,7 @@
 import { get, isOwner, query, seesAll, zonePath } from "./api.js";
 import { button, h, heading, news, zoneName } from "./dom.js";
 import { newTsigKey } from "./keys.js";
-import { sentence } from "./words.js";
+import { zoneSentence } from "./words.js";
 import { grantSections } from "./zone-grants.js";
 import { signingKeys } from "./zone-keys.js";
 import { privacy } from "./zone-privacy.js";
@@ -35,7 +35,7 @@ export async function zoneSettings({ parameters, again }) {
   ];
   return [
     h("div.head", heading("Settings of ", zoneName(zone)), h("div.push", actions)),
-    news(zone.warnings.map(({ text }) => sentence(text))),
+    news(zone.warnings.map(({ text }) => zoneSentence(text, zone.origin))),
     sections,
     !isOwner() && h("p.soft.more", "Only owners can change grants, secondary servers and DNSSEC keys."),
     !seesAll() && h("p.soft", "Grants and secondary servers are visible only with access to all zones."),

@@ -7,7 +7,7 @@ import { button, dialog, dot, field, h, heading, panel, put, table, zoneName } f
 import { CHECKED_RECORDS_MAX } from "./findings.js";
 import { newZone, privacyField } from "./new-zone.js";
 import { importText, textFields } from "./review.js";
-import { count, inView, items, number, sentence, splitZone, when } from "./words.js";
+import { count, inView, items, number, splitZone, when, zoneSentence } from "./words.js";
 
 const PAGE_SIZE = 100;
 
@@ -37,7 +37,7 @@ export function trouble(zone) {
   const text = zone.warnings[0]?.text ?? "";
   // A finding starts with its owner name, which adds nothing at the apex.
   const apex = `${splitZone(zone.origin).origin}: `;
-  return sentence(text.startsWith(apex) ? text.slice(apex.length) : text);
+  return zoneSentence(text.startsWith(apex) ? text.slice(apex.length) : text, zone.origin);
 }
 
 export const source = (zone) => zone.primaries.join(", ") || (zone.follows_node && `a file on ${zone.follows_node}`);
