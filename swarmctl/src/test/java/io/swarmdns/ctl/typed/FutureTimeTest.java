@@ -41,6 +41,6 @@ class FutureTimeTest {
   })
   void anUnclearTimeIsRejected(String text, String reason) {
     var error = assertThrows(TypeConversionException.class, () -> FutureTime.parse(text, BERLIN));
-    assertTrue(error.getMessage().contains(reason), error.getMessage());
+    assertTrue(String.valueOf(error.getMessage()).contains(reason), error.getMessage());
   }
 }
