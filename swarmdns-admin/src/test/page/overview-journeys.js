@@ -67,6 +67,22 @@ test("choosing a moment on the timeline gives the restore command", async () => 
   await look("backups");
 });
 
+test("the summary of the backups remains if their history cannot be read", async (t) => {
+  await page.route(/backup-history/, (route) => route.abort());
+  t.after(() => page.unrouteAll());
+  await visit("overview");
+  await see("The restorable period is unknown", card("QuantumBackup"));
+  await see(/[Dd]rill/, card("QuantumBackup"));
+});
+
+test("the cluster view lists the holders of each placement group", async (t) => {
+  const groups = [{ group: 1, zones: "1200", nodes: [{ node: "n1", ready: true }, { node: "n2" }] }];
+  await page.route(/\/groups$/, (route) => route.fulfill({ json: { groups } }));
+  t.after(() => page.unrouteAll());
+  await visit("swarm");
+  await see("n1, n2 (not ready)", page.locator("tr", { hasText: "1,200" }));
+});
+
 test("an audit entry leads to its change in the zone's history", async () => {
   await visit("audit?zone=shop.example");
   await page.getByRole("link", { name: "serial" }).first().click();

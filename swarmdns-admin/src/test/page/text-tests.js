@@ -21,7 +21,8 @@ test("an expired backup leaves a gap in the restorable period", () => {
 test("messages get local times and buttons, but names, data and commands stay as they are", () => {
   const time = "2027-03-01T22:00:00Z";
   assert.equal(sentence(`due at ${time}`), `Due at ${moment(Date.parse(time))}`);
-  for (const text of ["n2 is down", "example.org. has none", `TXT "${time}"`, `Run it with --until ${time}`])
+  const data = [`TXT "${time}"`, 'TXT "see swarmctl zone history a.test. first"'];
+  for (const text of ["n2 is down", "example.org. has none", `Run it with --until ${time}`, ...data])
     assert.equal(sentence(text), text);
   assert.equal(
     problemText({ message: "it will stop", advice: "to end it, run: swarmctl change cancel a.test. 3fa2c1d0" }),

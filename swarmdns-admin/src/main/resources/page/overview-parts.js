@@ -156,9 +156,13 @@ async function backupState(problems) {
   if (recipients.length === 0) return h("p", dot("waits"), "Backups are not set up, so nothing can be restored.");
   const outcome = drill && drillOutcome(drill);
   const failure = problems.filter(concernsBackups).find(isFailure);
+  const period = await get("backup-history").then(
+    (history) => restorableText(coverageOf(history, Date.now()), problems),
+    (error) => `The restorable period is unknown: ${error.message}`,
+  );
   return [
     failure && h("p.problem", dot("wrong"), `${failure.title}.`),
-    h("p", restorableText(coverageOf(await get("backup-history"), Date.now()), problems)),
+    h("p", period),
     outcome
       ? h("p.help", dot(outcome.isPassed ? "" : "wrong"), `Drill ${when(drill.time_millis)}: ${outcome.text}.`)
       : h("p.help", dot("waits"), "No drill has tested a restore yet."),

@@ -1,8 +1,8 @@
 // The cluster's problems, each with its remedy and a link to the view that it concerns.
 
 import { query } from "./api.js";
-import { copyable, h } from "./dom.js";
-import { bare, sentence, when, zoneSentence } from "./words.js";
+import { copyable, h, zoneName } from "./dom.js";
+import { sentence, when, zoneSentence } from "./words.js";
 
 /** @import { Problem } from "./api-types.js" */
 
@@ -31,7 +31,7 @@ export const messageOf = ({ message, nodes, zone }) =>
 
 /** @param {Problem} problem */
 function viewLink({ zone, manual }) {
-  if (zone) return h("a.link", { href: `#/zone${query({ name: zone })}` }, `Open ${zoneSentence(bare(zone), zone)}`);
+  if (zone) return h("a.link", { href: `#/zone${query({ name: zone })}` }, "Open ", zoneName({ origin: zone }));
   const [view, label] = VIEWS[manual] ?? [];
   return view && h("a.link", { href: `#/${view}` }, `Open ${label}`);
 }

@@ -99,7 +99,13 @@ const BUTTONS = [
   [/see swarmctl zone history \S+/, "see the zone's history"],
 ];
 
-const withButtons = (advice) => BUTTONS.reduce((text, [command, click]) => text.replace(command, click), advice);
+/** Quoted record data stays as it is. */
+const withButton = (advice, [command, click]) =>
+  advice.replace(new RegExp(`"[^"]*"|${command.source}`, "g"), (text) =>
+    text.startsWith('"') ? text : text.replace(command, click),
+  );
+
+const withButtons = (advice) => BUTTONS.reduce(withButton, advice);
 
 /** Prepares a node's message for display. The name of a node or a domain at its start keeps its case. */
 export function sentence(message) {

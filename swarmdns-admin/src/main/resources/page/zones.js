@@ -205,12 +205,12 @@ async function ownSize() {
  * @returns {Promise<{ zones: any[], more?: boolean, note?: string }>}
  */
 export async function troubledZones(cluster) {
-  const note = "The records of so many zones are checked only on request, under Zones > With problems.";
+  const onRequest = "are checked only on request, under Zones > With problems.";
   const size = cluster || (await ownSize());
-  if (size.zones > SCANNED_MAX) return { zones: [], note };
+  if (size.zones > SCANNED_MAX) return { zones: [], note: `So many zones ${onRequest}` };
   const findings = size.records <= CHECKED_RECORDS_MAX;
   const troubled = await get(`overview${query({ only: "troubled", findings })}`);
-  return findings ? troubled : { ...troubled, note };
+  return findings ? troubled : { ...troubled, note: `So many records ${onRequest}` };
 }
 
 export async function zones({ parameters, signal }) {
