@@ -204,6 +204,9 @@ class ProblemsTest {
     assertRaised("no-commits", delays);
     assertRaised("editor-stalled", delays);
     assertRaised("leader-link", delays);
+    assertEquals(
+        "changes cannot be forwarded to the leader (n1) of placement group 0",
+        delays.getLast().description());
   }
 
   @Test
