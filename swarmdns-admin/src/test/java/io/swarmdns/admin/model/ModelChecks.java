@@ -148,7 +148,22 @@ final class ModelChecks {
         .toList();
   }
 
+  /// A node saves the alert about a refused change in the background. If that happens during a
+  /// comparison, only one replica may have applied it, so the comparison is repeated.
   private void checkReplicas() {
+    long entries = cluster.entryCount();
+    cluster.awaitListeners();
+    try {
+      compareReplicas();
+    } catch (AssertionError difference) {
+      if (cluster.entryCount() == entries) {
+        throw difference;
+      }
+      checkReplicas();
+    }
+  }
+
+  private void compareReplicas() {
     cluster
         .node("n1")
         .node
@@ -158,7 +173,9 @@ final class ModelChecks {
           assertEquals(
               one.state.position(), other.state.position(), "the position of group " + number);
           assertEquals(
-              one.state.settings(), other.state.settings(), "the settings of group " + number);
+              List.copyOf(one.state.settings().all()),
+              List.copyOf(other.state.settings().all()),
+              "the settings of group " + number);
           for (var zone : one.store.current().zones()) {
             var copy = Objects.requireNonNull(other.store.current().get(zone.id())).current();
             assertEquals(

@@ -203,9 +203,13 @@ final class ModelCluster implements AutoCloseable {
 
   void runJobs() throws InterruptedException {
     for (var node : nodes()) {
-      shared.logs.values().forEach(SharedEntries::awaitListeners);
+      awaitListeners();
       node.scheduler.runUntilIdle();
     }
+  }
+
+  void awaitListeners() {
+    shared.logs.values().forEach(SharedEntries::awaitListeners);
   }
 
   long entryCount() {
