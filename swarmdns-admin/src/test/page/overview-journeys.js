@@ -4,7 +4,22 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { connect, createServer } from "node:net";
 import { test } from "node:test";
-import { api, browser, click, confirm, dns, KEY, look, NODE, page, replace, see, VICTIM, visit } from "./harness.js";
+import {
+  api,
+  browser,
+  click,
+  confirm,
+  context,
+  dns,
+  KEY,
+  look,
+  NODE,
+  page,
+  replace,
+  see,
+  VICTIM,
+  visit,
+} from "./harness.js";
 
 const card = (name) => page.getByRole("region", { name, exact: true });
 
@@ -22,6 +37,17 @@ async function sharedName(t, urls) {
   t.after(() => server.close());
   await once(server, "listening");
   return `http://127.0.0.1:${server.address().port}`;
+}
+
+/** Opens a view in a new tab, with some fields of the cluster's status replaced. The tab receives no later status. */
+async function openWithStatus(t, place, fields) {
+  const json = { ...(await api("GET", "swarm")), ...fields };
+  const tab = await context.newPage();
+  t.after(() => tab.close());
+  await tab.route(/\/events$/, () => {});
+  await tab.route(/\/localhost\/swarm$/, (route) => route.fulfill({ json }));
+  await tab.goto(`${NODE}/#/${place}`);
+  return tab;
 }
 
 async function openAt(url, secret) {
@@ -54,6 +80,21 @@ test("the overview fits on one screen, and leads from a problem to its remedy", 
   if (page.url().includes("only=troubled")) await page.getByRole("link", { name: "shop.example", exact: true }).click();
   await page.getByRole("tab", { name: "Records" }).waitFor();
   await see(/does not exist.*; \w+/, card("Problems"));
+});
+
+test("the overview of a large cluster names the checks that it omits", async (t) => {
+  const manyZones = await openWithStatus(t, "overview", { zones: "10001" });
+  await see("So many zones are checked only on request", manyZones);
+  const manyRecords = await openWithStatus(t, "overview", { records: "100001" });
+  await see("So many records are checked only on request", manyRecords);
+});
+
+test("a problem links to its zone, and marks the zone's view", async (t) => {
+  const problem = { code: "ZONE", severity: "WARNING", title: "", remedy: "", manual: "", nodes: [], since_millis: 1 };
+  const zone = "shop.example..office";
+  const tab = await openWithStatus(t, "swarm", { problems: [{ ...problem, zone, message: "the zone has expired" }] });
+  await tab.getByRole("link", { name: "Open shop.example view office" }).click();
+  await tab.waitForURL(`${NODE}/#/zone?name=${zone}`);
 });
 
 test("choosing a moment on the timeline gives the restore command", async () => {
