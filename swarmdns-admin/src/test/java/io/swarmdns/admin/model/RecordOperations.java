@@ -7,8 +7,10 @@ import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -322,17 +324,16 @@ final class RecordOperations {
     step.skipIf(changed.isEmpty());
     var id = changed.getFirst().getOrigin();
     step.cluster.settle(step.model.downTarget);
-    // An edit without effect can still renew the signatures of a steered name.
-    if (step.model.zone(id).isOverlay
-        && step.model.zone(id).rrsets.equals(step.before.zone(id).rrsets)) {
+    // An overlay has nothing to revert if the edit has only renewed the signatures of a steered
+    // name, or ended the ownership of an UPDATE client.
+    var zone = step.model.zone(id);
+    if (zone.isOverlay && zone.rrsets.equals(revertedRRsets(zone, step.before.zone(id)))) {
       return;
     }
     revert(step, id, step.before.zone(id));
     step.edit(id, "undo: " + changed.getFirst().getSerial());
   }
 
-  /// A person's change ends the ownership of an UPDATE client, even if it restores that client's
-  /// records.
   private static void revert(Step step, String id, ModelZone earlier) {
     var zone = step.model.zone(id);
     step.isReverting = true;
@@ -340,7 +341,15 @@ final class RecordOperations {
     zone.copyContent(earlier);
     zone.timed.replaceAll(
         (key, change) -> change.equals(later.timed.get(key)) ? change : change.held());
-    zone.rrsets.replaceAll((key, rrset) ->
+    zone.rrsets.putAll(revertedRRsets(later, earlier));
+  }
+
+  /// A person's change ends the ownership of an UPDATE client, even if it restores that client's
+  /// records.
+  private static Map<RRsetKey, ModelRRset> revertedRRsets(ModelZone later, ModelZone earlier) {
+    var rrsets = new TreeMap<>(earlier.rrsets);
+    rrsets.replaceAll((key, rrset) ->
         rrset.withUpdateMark(later.get(key).withRecords(rrset.records()).byUpdate()));
+    return rrsets;
   }
 }
