@@ -633,7 +633,7 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- -Dquick skips the static analysis (see scripts/build.sh). It uses a separate output directory,
+    <!-- -Dquick skips the static analysis (see scripts/lib/build.sh). It uses a separate output directory,
          because the default build would otherwise consider the classes up to date and never analyze them. -->
     <profile>
       <id>quick</id>

@@ -28,8 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Runs `scripts/toolchain.sh` with a `PATH` that has neither Java nor Maven nor a package manager.
-/// A local server takes the place of the download sites.
+/// Runs `scripts/lib/toolchain.sh` with a `PATH` that has neither Java nor Maven nor a package
+/// manager. A local server takes the place of the download sites.
 @Tag("slow")
 final class ToolchainTest {
   private static final String UTILITIES =
@@ -185,7 +185,8 @@ final class ToolchainTest {
                 "-euo",
                 "pipefail",
                 "-c",
-                ". scripts/toolchain.sh; require_build_tools; echo $JAVA_HOME $(command -v mvn)"));
+                ". scripts/lib/toolchain.sh; require_build_tools;"
+                    + " echo $JAVA_HOME $(command -v mvn)"));
   }
 
   private Path cache(String tool) {

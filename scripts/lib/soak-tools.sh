@@ -1,8 +1,8 @@
 # shellcheck shell=bash
-# Provides the builds that the long tests run. Requires scripts/build.sh.
+# Provides the builds that the long tests run. Requires scripts/lib/build.sh.
 
-# shellcheck source=scripts/test-tools.sh
-. scripts/test-tools.sh
+# shellcheck source=scripts/lib/test-tools.sh
+. scripts/lib/test-tools.sh
 
 readonly RELEASED=83b17525 # 0.2.0
 readonly WORKTREE=target/released-$RELEASED

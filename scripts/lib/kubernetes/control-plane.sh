@@ -1,5 +1,5 @@
 # Installs the Kubernetes programs and runs a temporary API server. Does not require root.
-# Source scripts/toolchain.sh before this file.
+# Source scripts/lib/toolchain.sh before this file.
 # shellcheck shell=bash
 
 readonly KUBERNETES_VERSION=1.34 # later versions reject cgroup v1

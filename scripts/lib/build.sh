@@ -2,8 +2,8 @@
 # Other scripts source this file from the project root. scripts/dev check and scripts/test --all run the analysis.
 # shellcheck shell=bash
 
-# shellcheck source=scripts/toolchain.sh
-. scripts/toolchain.sh
+# shellcheck source=scripts/lib/toolchain.sh
+. scripts/lib/toolchain.sh
 
 readonly QUICK=target/quick
 readonly BUILD_LOG=$QUICK/build.log

@@ -1,8 +1,8 @@
-# Installs the programs that the complete test suite needs. Source scripts/toolchain.sh before this file.
+# Installs the programs that the complete test suite needs. Source scripts/lib/toolchain.sh before this file.
 # shellcheck shell=bash
 
-# shellcheck source=scripts/kubernetes/control-plane.sh
-. scripts/kubernetes/control-plane.sh
+# shellcheck source=scripts/lib/kubernetes/control-plane.sh
+. scripts/lib/kubernetes/control-plane.sh
 
 # The Debian packages that the tests need, each with a file or command that shows it is installed.
 readonly TEST_PACKAGES=(
