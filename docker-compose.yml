@@ -10,7 +10,7 @@ x-cluster: &cluster
   ZONE_GROUPS: ${ZONE_GROUPS:-3}
 
 x-node: &node
-  image: swarmdns:0.3.0
+  image: swarmdns:0.4.0
   # The image is in no registry; the service n1 builds it.
   pull_policy: never
   # Creates the shared secret, runs the node, and loads the demo zones into a new cluster.
