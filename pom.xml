@@ -22,7 +22,10 @@
     <module>swarmdns-zone</module>
     <module>swarmdns-convert</module>
     <module>swarmdns-testkit</module>
+    <module>swarmdns-peer</module>
     <module>swarmdns-gossip</module>
+    <module>swarmdns-raft</module>
+    <module>swarmdns-routing</module>
     <module>swarmdns-authority</module>
     <module>quantumbackup</module>
     <module>swarmdns-transport</module>
@@ -201,7 +204,22 @@
       </dependency>
       <dependency>
         <groupId>io.swarmdns</groupId>
+        <artifactId>swarmdns-peer</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.swarmdns</groupId>
         <artifactId>swarmdns-gossip</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.swarmdns</groupId>
+        <artifactId>swarmdns-raft</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.swarmdns</groupId>
+        <artifactId>swarmdns-routing</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -36,7 +36,15 @@
     </dependency>
     <dependency>
       <groupId>io.swarmdns</groupId>
-      <artifactId>swarmdns-gossip</artifactId>
+      <artifactId>swarmdns-peer</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.swarmdns</groupId>
+      <artifactId>swarmdns-raft</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.swarmdns</groupId>
+      <artifactId>swarmdns-routing</artifactId>
     </dependency>
     <dependency>
       <groupId>io.swarmdns</groupId>

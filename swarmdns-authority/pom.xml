@@ -28,7 +28,11 @@
     </dependency>
     <dependency>
       <groupId>io.swarmdns</groupId>
-      <artifactId>swarmdns-gossip</artifactId>
+      <artifactId>swarmdns-peer</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.swarmdns</groupId>
+      <artifactId>swarmdns-raft</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -50,7 +54,7 @@
     <!-- Provides the contract tests for replicated logs, and log implementations for tests. -->
     <dependency>
       <groupId>io.swarmdns</groupId>
-      <artifactId>swarmdns-gossip</artifactId>
+      <artifactId>swarmdns-raft</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

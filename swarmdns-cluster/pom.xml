@@ -32,7 +32,19 @@
     </dependency>
     <dependency>
       <groupId>io.swarmdns</groupId>
+      <artifactId>swarmdns-peer</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.swarmdns</groupId>
       <artifactId>swarmdns-gossip</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.swarmdns</groupId>
+      <artifactId>swarmdns-raft</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.swarmdns</groupId>
+      <artifactId>swarmdns-routing</artifactId>
     </dependency>
     <dependency>
       <groupId>io.swarmdns</groupId>

@@ -24,7 +24,7 @@
     </dependency>
     <dependency>
       <groupId>io.swarmdns</groupId>
-      <artifactId>swarmdns-gossip</artifactId>
+      <artifactId>swarmdns-routing</artifactId>
     </dependency>
     <dependency>
       <groupId>io.swarmdns</groupId>

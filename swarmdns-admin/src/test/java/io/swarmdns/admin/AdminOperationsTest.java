@@ -22,7 +22,7 @@ import io.swarmdns.admin.rpc.AdminOperation;
 import io.swarmdns.admin.rpc.OperationTable;
 import io.swarmdns.admin.rpc.Permission;
 import io.swarmdns.authority.settings.SettingKinds;
-import io.swarmdns.gossip.channel.CallExecutors;
+import io.swarmdns.peer.channel.CallExecutors;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.SwarmStatus;
 import java.io.InputStream;

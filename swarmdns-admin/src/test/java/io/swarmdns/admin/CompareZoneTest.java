@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.gossip.identity.ClusterCa;
+import io.swarmdns.peer.identity.ClusterCa;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.CompareZoneRequest;
 import io.swarmdns.proto.FollowPrimariesRequest;

@@ -24,7 +24,7 @@ import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.MetadataEntries;
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.AdminPolicy.Level;

@@ -8,7 +8,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.gossip.identity.ClusterCa;
+import io.swarmdns.peer.identity.ClusterCa;
 import io.swarmdns.proto.ReplaceIssuerRequest;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;

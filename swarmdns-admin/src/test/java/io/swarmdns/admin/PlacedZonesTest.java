@@ -21,7 +21,7 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.stub.MetadataUtils;
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.gossip.identity.ClusterCa;
+import io.swarmdns.peer.identity.ClusterCa;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.AdminPolicy.Level;

@@ -1,7 +1,7 @@
 package io.swarmdns.admin;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.gossip.log.CommittedEntries;
+import io.swarmdns.raft.log.CommittedEntries;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.gossip.identity.ClockSkew;
-import io.swarmdns.gossip.log.LogMember;
+import io.swarmdns.peer.identity.ClockSkew;
 import io.swarmdns.proto.AppliedReport;
 import io.swarmdns.proto.NodeStatus;
 import io.swarmdns.proto.Role;
 import io.swarmdns.proto.StatusRequest;
 import io.swarmdns.proto.SwarmStatus;
+import io.swarmdns.raft.log.LogMember;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;

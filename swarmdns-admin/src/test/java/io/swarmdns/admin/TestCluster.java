@@ -1,7 +1,7 @@
 package io.swarmdns.admin;
 
 import io.swarmdns.admin.rpc.GossipNodeState;
-import io.swarmdns.gossip.identity.ClusterCa;
+import io.swarmdns.peer.identity.ClusterCa;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;

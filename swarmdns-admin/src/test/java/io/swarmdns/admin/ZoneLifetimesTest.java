@@ -18,7 +18,7 @@ import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.MetadataEntries;
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.ApiKey;
 import io.swarmdns.proto.AuditRequest;

@@ -13,7 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
 import io.swarmdns.authority.settings.MetadataEntries;
-import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.ApiKey;
 import io.swarmdns.proto.ApplySteeringRequest;

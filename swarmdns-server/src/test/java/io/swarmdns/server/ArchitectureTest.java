@@ -5,6 +5,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static java.util.Map.entry;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
@@ -35,41 +36,48 @@ class ArchitectureTest {
 
   private static final String SERVER = "io.swarmdns.server";
 
-  private static final String GOSSIP = "io.swarmdns.gossip";
-
   /// The modules that each module may depend on. Each module is identified by its package below
   /// `io.swarmdns`.
   private static final Map<String, List<String>> LAYERS =
-      Map.of(
-          "system",
-          List.of(),
-          "zone",
-          List.of("system"),
-          "convert",
-          List.of("zone", "proto", "system"),
-          "backup",
-          List.of("proto", "system"),
-          "gossip",
-          List.of("proto", "system"),
-          "authority",
-          List.of("gossip", "zone", "proto", "system"),
-          "transport",
-          List.of("gossip", "zone", "proto", "system"),
-          "cluster",
-          List.of("transport", "authority", "backup", "gossip", "zone", "proto", "system"),
-          "admin",
-          List.of(
+      Map.ofEntries(
+          entry("system", List.of()),
+          entry("zone", List.of("system")),
+          entry("convert", List.of("zone", "proto", "system")),
+          entry("backup", List.of("proto", "system")),
+          entry("peer", List.of("proto", "system")),
+          entry("gossip", List.of("peer", "proto", "system")),
+          entry("raft", List.of("peer", "proto", "system")),
+          entry("routing", List.of("peer", "proto", "system")),
+          entry("authority", List.of("raft", "peer", "zone", "proto", "system")),
+          entry("transport", List.of("routing", "zone", "proto", "system")),
+          entry(
               "cluster",
-              "convert",
-              "transport",
-              "authority",
-              "backup",
-              "gossip",
-              "zone",
-              "proto",
-              "system"),
-          "ctl",
-          List.of("convert", "backup", "zone", "proto", "system"));
+              List.of(
+                  "transport",
+                  "authority",
+                  "backup",
+                  "routing",
+                  "raft",
+                  "gossip",
+                  "peer",
+                  "zone",
+                  "proto",
+                  "system")),
+          entry(
+              "admin",
+              List.of(
+                  "cluster",
+                  "convert",
+                  "transport",
+                  "authority",
+                  "backup",
+                  "routing",
+                  "raft",
+                  "peer",
+                  "zone",
+                  "proto",
+                  "system")),
+          entry("ctl", List.of("convert", "backup", "zone", "proto", "system")));
 
   @Test
   void packagesHaveNoCycles() {
@@ -135,10 +143,10 @@ class ArchitectureTest {
   /// Keeps the gossip and Raft libraries replaceable: no other package may depend on them.
   @Test
   void ratisAndScalecubeStayInTheirPackages() {
-    confine("io.scalecube..", GOSSIP + ".membership");
-    confine("reactor..", GOSSIP + ".membership");
-    confine("org.apache.ratis..", GOSSIP + ".log.ratis");
-    confine("io.grpc.netty..", GOSSIP + ".channel", GOSSIP + ".identity", GOSSIP + ".log.ratis");
+    confine("io.scalecube..", "io.swarmdns.gossip.membership");
+    confine("reactor..", "io.swarmdns.gossip.membership");
+    confine("org.apache.ratis..", "io.swarmdns.raft.ratis");
+    confine("io.grpc.netty..", "io.swarmdns.peer..", "io.swarmdns.raft.ratis");
   }
 
   private static void confine(String engine, String... to) {
@@ -251,10 +259,7 @@ class ArchitectureTest {
     noClasses()
         .that()
         .resideOutsideOfPackages(
-            "io.swarmdns.transport..",
-            GOSSIP + ".channel",
-            GOSSIP + ".identity",
-            GOSSIP + ".log.ratis")
+            "io.swarmdns.transport..", "io.swarmdns.peer..", "io.swarmdns.raft.ratis")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("io.netty..")

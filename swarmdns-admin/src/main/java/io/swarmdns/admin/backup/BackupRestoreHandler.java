@@ -17,7 +17,7 @@ import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.cluster.backup.BackupSigners;
 import io.swarmdns.cluster.backup.DrillProcess;
 import io.swarmdns.cluster.backup.ZoneBackupReader;
-import io.swarmdns.gossip.channel.ResponseStream;
+import io.swarmdns.peer.channel.ResponseStream;
 import io.swarmdns.proto.BackupDrill;
 import io.swarmdns.proto.DrillRequest;
 import io.swarmdns.proto.ObjectNames;

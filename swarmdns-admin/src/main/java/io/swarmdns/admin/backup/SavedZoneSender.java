@@ -5,7 +5,7 @@ import io.swarmdns.authority.restore.RecoverySerials;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.timed.PermanentState;
 import io.swarmdns.authority.timed.TimedNotes;
-import io.swarmdns.gossip.channel.ResponseStream;
+import io.swarmdns.peer.channel.ResponseStream;
 import io.swarmdns.proto.SavedZonePiece;
 import io.swarmdns.zone.canonical.CanonicalZoneWriter;
 import io.swarmdns.zone.canonical.SerialChange;

@@ -9,7 +9,7 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.gossip.channel.GrpcError;
+import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.ManagedCertificate;
 import io.swarmdns.proto.Setting;

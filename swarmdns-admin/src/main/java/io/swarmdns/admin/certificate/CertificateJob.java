@@ -7,7 +7,7 @@ import io.swarmdns.admin.check.ClusterRecords;
 import io.swarmdns.admin.rpc.AdminChannel;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.authority.settings.FeatureLevel;
-import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.proto.ManagedCertificate;
 import io.swarmdns.proto.TlsCertificateRequest;
 import io.swarmdns.system.ExceptionText;

@@ -15,7 +15,7 @@ import io.swarmdns.admin.zone.ZoneNotFound;
 import io.swarmdns.authority.guard.EffectText;
 import io.swarmdns.authority.guard.RRsetErrors;
 import io.swarmdns.authority.guard.RecordTarget;
-import io.swarmdns.gossip.channel.GrpcError;
+import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.CheckZoneRequest;
 import io.swarmdns.proto.PrimaryContact;

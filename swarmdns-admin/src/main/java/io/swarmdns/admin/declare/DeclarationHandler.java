@@ -17,7 +17,7 @@ import io.swarmdns.admin.zone.ZoneListHandler;
 import io.swarmdns.authority.edit.ChangesetParser;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.submit.SettingsWriter;
-import io.swarmdns.gossip.channel.GrpcError;
+import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.ApplySettingsReply;
 import io.swarmdns.proto.ApplySettingsRequest;

@@ -9,7 +9,7 @@ import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.SettingReferences;
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.ApiKey;
 import io.swarmdns.proto.ApplySettingsRequest;

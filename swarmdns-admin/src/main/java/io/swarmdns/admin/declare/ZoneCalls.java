@@ -6,7 +6,7 @@ import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.authority.submit.SettingsWriter;
-import io.swarmdns.gossip.channel.GrpcError;
+import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingStub;
 import io.swarmdns.proto.CompareZoneRequest;
 import io.swarmdns.proto.DeclaredZone;

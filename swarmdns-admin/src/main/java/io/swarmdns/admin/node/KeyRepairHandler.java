@@ -12,7 +12,7 @@ import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.backup.BackupSigners;
 import io.swarmdns.cluster.backup.DnssecKeyEscrow;
-import io.swarmdns.gossip.identity.ClusterCa;
+import io.swarmdns.peer.identity.ClusterCa;
 import io.swarmdns.proto.RepairKeysReply;
 import io.swarmdns.proto.RepairKeysRequest;
 import io.swarmdns.proto.Role;

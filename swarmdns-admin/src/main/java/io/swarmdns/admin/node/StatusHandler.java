@@ -5,7 +5,7 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
 import io.swarmdns.authority.problem.ProblemList;
-import io.swarmdns.gossip.channel.ResponseStream;
+import io.swarmdns.peer.channel.ResponseStream;
 import io.swarmdns.proto.SwarmStatus;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;

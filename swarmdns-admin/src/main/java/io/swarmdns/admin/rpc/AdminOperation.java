@@ -4,7 +4,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerMethodDefinition;
 import io.swarmdns.authority.submit.ZoneLocator;
-import io.swarmdns.gossip.channel.CallExecutors;
+import io.swarmdns.peer.channel.CallExecutors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -8,7 +8,7 @@ import io.swarmdns.authority.dnssec.keys.UnreadableKeysException;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.FeatureLevelTooLow;
-import io.swarmdns.gossip.channel.ResponseStream;
+import io.swarmdns.peer.channel.ResponseStream;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;

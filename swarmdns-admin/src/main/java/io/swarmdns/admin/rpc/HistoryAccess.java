@@ -5,7 +5,7 @@ import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.submit.Refusals;
 import io.swarmdns.authority.submit.ZoneLocator;
-import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.ApiKey;
 import io.swarmdns.proto.Changeset;

@@ -3,7 +3,7 @@ package io.swarmdns.admin.rpc;
 import io.swarmdns.authority.acl.ApiKeyScope;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.submit.SettingsWriter;
-import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.ApiKey;
 import io.swarmdns.proto.NewApiKey;

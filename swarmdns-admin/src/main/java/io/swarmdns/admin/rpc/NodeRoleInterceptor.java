@@ -8,9 +8,9 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.leader.NodePermissions;
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.gossip.channel.Caller;
-import io.swarmdns.gossip.log.LogStatus;
+import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.raft.log.LogStatus;
 import java.util.Optional;
 
 /// Restricts the admin calls that are made at, or forwarded by, witnesses and backup nodes, if the

@@ -4,7 +4,7 @@ import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.placement.GossipGroups;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.gossip.identity.HostPort;
+import io.swarmdns.peer.identity.HostPort;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.Role;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import io.swarmdns.authority.leader.SettingsBarrier;
 import io.swarmdns.authority.submit.GroupContext;
-import io.swarmdns.gossip.channel.ResponseStream;
+import io.swarmdns.peer.channel.ResponseStream;
 import io.swarmdns.proto.AdminGrpc;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.swarmdns.admin.rpc;
 import io.grpc.Context;
 import io.swarmdns.authority.edit.ZoneScope;
 import io.swarmdns.authority.leader.NodePermissions;
-import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.proto.AdminPolicy.Level;
 
 /// The identity with which a node reads all zones for internal checks.

@@ -1,6 +1,6 @@
 package io.swarmdns.admin.rpc;
 
-import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.proto.AdminPolicy.Level;
 
 /// The access level that an admin operation requires, and the nodes at which the operation is

@@ -8,7 +8,7 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.SteeringSettings;
-import io.swarmdns.gossip.channel.GrpcError;
+import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.proto.ApplySteeringReply;
 import io.swarmdns.proto.ApplySteeringRequest;
 import io.swarmdns.proto.Done;

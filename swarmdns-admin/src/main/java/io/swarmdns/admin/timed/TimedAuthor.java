@@ -4,7 +4,7 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.ApiKeys;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.proto.ApiKey;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.Setting;

@@ -11,7 +11,7 @@ import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.Submissions;
 import io.swarmdns.authority.timed.TimedChangeRefused;
-import io.swarmdns.gossip.channel.ResponseStream;
+import io.swarmdns.peer.channel.ResponseStream;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EditRequest;

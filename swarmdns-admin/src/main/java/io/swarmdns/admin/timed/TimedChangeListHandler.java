@@ -10,7 +10,7 @@ import io.swarmdns.admin.zone.GroupHandlerRegistry;
 import io.swarmdns.admin.zone.ZoneNotFound;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.submit.GroupContext;
-import io.swarmdns.gossip.channel.ResponseStream;
+import io.swarmdns.peer.channel.ResponseStream;
 import io.swarmdns.proto.ListTimedChangesRequest;
 import io.swarmdns.proto.TimedChangeInfo;
 import io.swarmdns.proto.TimedChangeList;

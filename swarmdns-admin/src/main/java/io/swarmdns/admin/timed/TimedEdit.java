@@ -14,7 +14,7 @@ import io.swarmdns.authority.timed.TimedRRset;
 import io.swarmdns.authority.timed.TimedRRsets;
 import io.swarmdns.authority.timed.TimedRequests;
 import io.swarmdns.authority.timed.TimedSteps;
-import io.swarmdns.gossip.channel.ResponseStream;
+import io.swarmdns.peer.channel.ResponseStream;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.ImportProgress;

@@ -7,7 +7,7 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.admin.zone.ViewWarnings;
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.gossip.channel.GrpcError;
+import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.proto.DeleteViewRequest;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.ListViewsReply;

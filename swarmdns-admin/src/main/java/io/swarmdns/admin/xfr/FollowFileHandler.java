@@ -13,7 +13,7 @@ import io.swarmdns.authority.edit.PrimaryServerText;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZoneAdoption;
-import io.swarmdns.gossip.channel.GrpcError;
+import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.FollowRequest;
 import io.swarmdns.proto.FollowedZone;

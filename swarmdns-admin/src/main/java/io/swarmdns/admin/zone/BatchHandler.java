@@ -5,7 +5,7 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
-import io.swarmdns.gossip.channel.ResponseStream;
+import io.swarmdns.peer.channel.ResponseStream;
 import io.swarmdns.proto.BatchItem;
 import io.swarmdns.proto.BatchRequest;
 import io.swarmdns.proto.BatchResult;

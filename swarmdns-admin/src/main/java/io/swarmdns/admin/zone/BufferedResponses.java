@@ -3,7 +3,7 @@ package io.swarmdns.admin.zone;
 import com.google.protobuf.MessageLite;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
-import io.swarmdns.gossip.channel.ResponseStream;
+import io.swarmdns.peer.channel.ResponseStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -11,7 +11,7 @@ import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.RrsigLookup;
 import io.swarmdns.authority.tsig.TsigSharedKey;
 import io.swarmdns.authority.xfrin.ZoneComparer;
-import io.swarmdns.gossip.channel.ResponseStream;
+import io.swarmdns.peer.channel.ResponseStream;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.CompareZoneRequest;
 import io.swarmdns.proto.FollowPrimariesRequest;

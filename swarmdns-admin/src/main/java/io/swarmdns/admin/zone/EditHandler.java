@@ -9,7 +9,7 @@ import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.submit.ZoneNameRegistry;
-import io.swarmdns.gossip.channel.ResponseStream;
+import io.swarmdns.peer.channel.ResponseStream;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.ImportHeader;

@@ -1,6 +1,6 @@
 package io.swarmdns.admin.zone;
 
-import io.swarmdns.gossip.channel.ResponseStream;
+import io.swarmdns.peer.channel.ResponseStream;
 import io.swarmdns.proto.ChangeEffects;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PlanSummary;

@@ -3,7 +3,7 @@ package io.swarmdns.admin.zone;
 import io.grpc.Status;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.state.ZoneMessages;
-import io.swarmdns.gossip.channel.ResponseStream;
+import io.swarmdns.peer.channel.ResponseStream;
 import io.swarmdns.proto.Committed;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.ImportProgress;

@@ -10,7 +10,7 @@ import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
 import io.swarmdns.admin.rpc.RemoteGroupClient;
 import io.swarmdns.authority.submit.GroupContext;
-import io.swarmdns.gossip.channel.ResponseStream;
+import io.swarmdns.peer.channel.ResponseStream;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EditRequest;
 import java.util.ArrayList;

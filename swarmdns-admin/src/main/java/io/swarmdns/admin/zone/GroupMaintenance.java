@@ -5,7 +5,7 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.OrphanCleaner;
 import io.swarmdns.authority.submit.ZoneMove;
-import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.system.TaskMonitor;
 import io.swarmdns.zone.store.ZoneStore;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.authority.submit.RrsigLookup;
 import io.swarmdns.authority.submit.ZoneLocator;
-import io.swarmdns.gossip.channel.ResponseStream;
+import io.swarmdns.peer.channel.ResponseStream;
 import io.swarmdns.proto.DiffRequest;
 import io.swarmdns.proto.HistoryEntry;
 import io.swarmdns.proto.HistoryRecord;

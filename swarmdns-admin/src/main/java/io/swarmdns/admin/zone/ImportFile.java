@@ -1,7 +1,7 @@
 package io.swarmdns.admin.zone;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.gossip.identity.PrivateFiles;
+import io.swarmdns.peer.identity.PrivateFiles;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.text.TextSource;
 import java.io.IOException;

@@ -16,7 +16,7 @@ import io.swarmdns.authority.submit.Refusals;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZoneImport;
 import io.swarmdns.authority.submit.ZoneSource;
-import io.swarmdns.gossip.channel.ResponseStream;
+import io.swarmdns.peer.channel.ResponseStream;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.ImportHeader;

@@ -9,7 +9,7 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.authority.submit.ImportTracker;
 import io.swarmdns.authority.submit.Refusals;
-import io.swarmdns.gossip.channel.ResponseStream;
+import io.swarmdns.peer.channel.ResponseStream;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.ImportProgress;
 import io.swarmdns.proto.ImportRequest;

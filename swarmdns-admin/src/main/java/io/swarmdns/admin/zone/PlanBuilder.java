@@ -2,7 +2,7 @@ package io.swarmdns.admin.zone;
 
 import io.swarmdns.authority.submit.RrsigLookup;
 import io.swarmdns.authority.timed.TimedNotes;
-import io.swarmdns.gossip.channel.ResponseStream;
+import io.swarmdns.peer.channel.ResponseStream;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.proto.Refused;

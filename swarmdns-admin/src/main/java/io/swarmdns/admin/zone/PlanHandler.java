@@ -19,7 +19,7 @@ import io.swarmdns.authority.submit.LoadedZoneText;
 import io.swarmdns.authority.submit.Refusals;
 import io.swarmdns.authority.submit.RrsigLookup;
 import io.swarmdns.authority.submit.ZoneSource;
-import io.swarmdns.gossip.channel.ResponseStream;
+import io.swarmdns.peer.channel.ResponseStream;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.ChangeEffects;
 import io.swarmdns.proto.Changeset;

@@ -4,7 +4,7 @@ import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.authority.submit.ZoneLocator;
-import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.name.DomainName;

@@ -3,7 +3,7 @@ package io.swarmdns.admin.backup;
 import com.google.protobuf.ByteString;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.gossip.channel.ResponseStream;
+import io.swarmdns.peer.channel.ResponseStream;
 import io.swarmdns.proto.SavedZonePiece;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ZoneId;

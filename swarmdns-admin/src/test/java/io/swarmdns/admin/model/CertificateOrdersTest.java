@@ -10,7 +10,7 @@ import io.swarmdns.admin.certificate.CertificateJob;
 import io.swarmdns.admin.certificate.CertificateSetting;
 import io.swarmdns.admin.model.ScriptedCa.Fault;
 import io.swarmdns.authority.state.SizeThresholds;
-import io.swarmdns.gossip.identity.ClusterCa;
+import io.swarmdns.peer.identity.ClusterCa;
 import io.swarmdns.proto.ManagedCertificate;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.system.pki.CertificateValidity;

@@ -1,8 +1,8 @@
 package io.swarmdns.admin.model;
 
 import io.swarmdns.authority.state.SizeThresholds;
-import io.swarmdns.gossip.channel.Caller;
-import io.swarmdns.gossip.identity.ClusterCa;
+import io.swarmdns.peer.channel.Caller;
+import io.swarmdns.peer.identity.ClusterCa;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.RRsetPatch;

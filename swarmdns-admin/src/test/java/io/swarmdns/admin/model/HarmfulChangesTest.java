@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.testkit.time.Poll;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.swarmdns.admin.model;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.swarmdns.authority.state.SizeThresholds;
-import io.swarmdns.gossip.identity.ClusterCa;
+import io.swarmdns.peer.identity.ClusterCa;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;

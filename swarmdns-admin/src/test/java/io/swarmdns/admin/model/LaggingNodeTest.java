@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.authority.state.SizeThresholds;
-import io.swarmdns.gossip.identity.ClusterCa;
+import io.swarmdns.peer.identity.ClusterCa;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingStub;
 import io.swarmdns.proto.PutViewRequest;
 import io.swarmdns.proto.SignZoneRequest;

@@ -3,7 +3,7 @@ package io.swarmdns.admin.model;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.gossip.identity.ClusterCa;
+import io.swarmdns.peer.identity.ClusterCa;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.store.NoteKind;
 import java.nio.file.Files;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.settings.ZoneReservations;
-import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.proto.ApplySteeringRequest;
 import io.swarmdns.proto.MetadataChange;
 import io.swarmdns.proto.Setting;

@@ -18,7 +18,7 @@ import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
 import io.swarmdns.ctl.Main;
 import io.swarmdns.ctl.command.ProcessContext;
 import io.swarmdns.ctl.output.Terminal;
-import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.system.FileTrees;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.swarmdns.admin.model;
 
 import io.swarmdns.authority.state.SizeThresholds;
-import io.swarmdns.gossip.identity.ClusterCa;
+import io.swarmdns.peer.identity.ClusterCa;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

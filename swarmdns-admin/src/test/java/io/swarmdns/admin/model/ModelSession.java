@@ -3,7 +3,7 @@ package io.swarmdns.admin.model;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.swarmdns.authority.state.SizeThresholds;
-import io.swarmdns.gossip.identity.ClusterCa;
+import io.swarmdns.peer.identity.ClusterCa;
 import io.swarmdns.system.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.authority.state.SizeThresholds;
-import io.swarmdns.gossip.identity.ClusterCa;
+import io.swarmdns.peer.identity.ClusterCa;
 import io.swarmdns.proto.AnswerEffect;
 import io.swarmdns.proto.AnswerEffect.Outcome;
 import io.swarmdns.proto.EditRequest;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.authority.state.SizeThresholds;
-import io.swarmdns.gossip.identity.ClusterCa;
+import io.swarmdns.peer.identity.ClusterCa;
 import io.swarmdns.proto.CheckZoneRequest;
 import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.ExportRequest;

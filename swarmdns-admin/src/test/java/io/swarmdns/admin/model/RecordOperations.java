@@ -1,7 +1,7 @@
 package io.swarmdns.admin.model;
 
 import io.swarmdns.admin.model.ModelRRset.RRsetKey;
-import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import static io.swarmdns.admin.model.SettingsFilesFixture.assertMentions;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.proto.ReadZoneRequest;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.swarmdns.authority.settings.SettingKind;
 import io.swarmdns.authority.settings.SettingKinds;
 import io.swarmdns.authority.state.SizeThresholds;
-import io.swarmdns.gossip.identity.ClusterCa;
+import io.swarmdns.peer.identity.ClusterCa;
 import io.swarmdns.proto.SettingsChange;
 import java.nio.file.Path;
 import java.time.InstantSource;

@@ -5,7 +5,7 @@ import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.MetadataEntries;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
-import io.swarmdns.gossip.channel.GrpcError;
+import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.swarmdns.authority.dnssec.keys.ZoneKeys;
 import io.swarmdns.authority.settings.DeletedZoneKeys;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
-import io.swarmdns.gossip.channel.GrpcError;
+import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.proto.Nsec3Hashing;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;

@@ -2,7 +2,7 @@ package io.swarmdns.authority.dnssec;
 
 import io.grpc.Status;
 import io.swarmdns.authority.dnssec.keys.ZoneKeys;
-import io.swarmdns.gossip.channel.GrpcError;
+import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.proto.ManualKeyState;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;

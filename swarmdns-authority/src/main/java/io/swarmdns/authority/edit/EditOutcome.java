@@ -1,13 +1,13 @@
 package io.swarmdns.authority.edit;
 
 import io.swarmdns.authority.state.ZoneMessages;
-import io.swarmdns.gossip.log.LogException;
-import io.swarmdns.gossip.log.LogOverloadedException;
-import io.swarmdns.gossip.log.LogUnavailableException;
-import io.swarmdns.gossip.log.NotLeaderException;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneSerial;
+import io.swarmdns.raft.log.LogException;
+import io.swarmdns.raft.log.LogOverloadedException;
+import io.swarmdns.raft.log.LogUnavailableException;
+import io.swarmdns.raft.log.NotLeaderException;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.swarmdns.authority.edit;
 
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.raft.log.LogMember;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;

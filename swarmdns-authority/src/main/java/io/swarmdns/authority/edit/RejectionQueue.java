@@ -1,7 +1,7 @@
 package io.swarmdns.authority.edit;
 
 import io.swarmdns.authority.edit.EditQueue.Task;
-import io.swarmdns.gossip.log.ReplicatedLog;
+import io.swarmdns.raft.log.ReplicatedLog;
 import io.swarmdns.system.ExceptionText;
 import java.util.ArrayList;
 import java.util.Collection;

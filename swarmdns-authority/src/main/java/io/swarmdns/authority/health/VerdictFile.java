@@ -1,6 +1,6 @@
 package io.swarmdns.authority.health;
 
-import io.swarmdns.gossip.identity.PrivateFiles;
+import io.swarmdns.peer.identity.PrivateFiles;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.ProblemMarkers;
 import java.io.IOException;

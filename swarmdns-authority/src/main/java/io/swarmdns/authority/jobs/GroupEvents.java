@@ -2,9 +2,9 @@ package io.swarmdns.authority.jobs;
 
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.submit.GroupContext;
-import io.swarmdns.gossip.log.LogListener;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.raft.log.LogListener;
 import io.swarmdns.system.ProblemMarkers;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Zone;

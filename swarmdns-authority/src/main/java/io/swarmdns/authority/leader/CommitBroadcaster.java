@@ -1,6 +1,6 @@
 package io.swarmdns.authority.leader;
 
-import io.swarmdns.gossip.log.ReplicatedLog;
+import io.swarmdns.raft.log.ReplicatedLog;
 
 /// Makes the leader send its commit index to the followers immediately. All requests that arrive
 /// while a broadcast is in flight are combined into one further broadcast. Thread-safe.

@@ -6,7 +6,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.state.SpoolFile;
-import io.swarmdns.gossip.channel.GrpcError;
+import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.proto.SubmitReply;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.UploadRequest;

@@ -2,12 +2,12 @@ package io.swarmdns.authority.placement;
 
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.gossip.log.LogStatus;
 import io.swarmdns.proto.PlacedGroup;
 import io.swarmdns.proto.Role;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.raft.log.LogStatus;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

@@ -1,13 +1,13 @@
 package io.swarmdns.authority.placement;
 
-import io.swarmdns.gossip.log.LogMember;
-import io.swarmdns.gossip.log.LogMember.Vote;
-import io.swarmdns.gossip.log.LogStatus;
-import io.swarmdns.gossip.log.MemberChange;
-import io.swarmdns.gossip.log.ReplicatedLog;
-import io.swarmdns.gossip.log.Successors;
 import io.swarmdns.proto.EnrolledNode;
 import io.swarmdns.proto.Role;
+import io.swarmdns.raft.log.LogMember;
+import io.swarmdns.raft.log.LogMember.Vote;
+import io.swarmdns.raft.log.LogStatus;
+import io.swarmdns.raft.log.MemberChange;
+import io.swarmdns.raft.log.ReplicatedLog;
+import io.swarmdns.raft.log.Successors;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.TaskFailure;
 import io.swarmdns.system.TaskMonitor;

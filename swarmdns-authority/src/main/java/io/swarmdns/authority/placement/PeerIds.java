@@ -1,6 +1,6 @@
 package io.swarmdns.authority.placement;
 
-import io.swarmdns.gossip.log.LogStatus;
+import io.swarmdns.raft.log.LogStatus;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;

@@ -1,6 +1,6 @@
 package io.swarmdns.authority.settings;
 
-import io.swarmdns.gossip.identity.ClusterCa;
+import io.swarmdns.peer.identity.ClusterCa;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.CookieSecretList;
 import io.swarmdns.proto.EnrolledNode;

@@ -1,6 +1,6 @@
 package io.swarmdns.authority.state;
 
-import io.swarmdns.gossip.log.LogSnapshot;
+import io.swarmdns.raft.log.LogSnapshot;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.ProblemMarkers;
 import io.swarmdns.zone.name.ZoneId;

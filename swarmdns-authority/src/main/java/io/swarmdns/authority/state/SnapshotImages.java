@@ -1,9 +1,9 @@
 package io.swarmdns.authority.state;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.gossip.log.LogSnapshot;
 import io.swarmdns.proto.ImageDelta;
 import io.swarmdns.proto.SnapshotHeader;
+import io.swarmdns.raft.log.LogSnapshot;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.LowPriorityThread;
 import io.swarmdns.system.ProblemMarkers;

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.submit;
 
 import io.grpc.Status;
-import io.swarmdns.gossip.channel.GrpcError;
+import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.zone.canonical.CanonicalZoneReader;
 import io.swarmdns.zone.canonical.CanonicalZoneWriter;
 import io.swarmdns.zone.canonical.SerialChange;

@@ -1,12 +1,12 @@
 package io.swarmdns.authority.dnssec;
 
-import io.swarmdns.gossip.log.LogHealth;
-import io.swarmdns.gossip.log.LogListener;
-import io.swarmdns.gossip.log.LogMember;
-import io.swarmdns.gossip.log.LogRole;
-import io.swarmdns.gossip.log.LogStateMachine;
-import io.swarmdns.gossip.log.LogStatus;
-import io.swarmdns.gossip.log.StubLog;
+import io.swarmdns.raft.log.LogHealth;
+import io.swarmdns.raft.log.LogListener;
+import io.swarmdns.raft.log.LogMember;
+import io.swarmdns.raft.log.LogRole;
+import io.swarmdns.raft.log.LogStateMachine;
+import io.swarmdns.raft.log.LogStatus;
+import io.swarmdns.raft.log.StubLog;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,8 +1,8 @@
 package io.swarmdns.authority.sim;
 
-import io.swarmdns.gossip.log.ForwardingLog;
-import io.swarmdns.gossip.log.LogStatus;
-import io.swarmdns.gossip.log.ReplicatedLog;
+import io.swarmdns.raft.log.ForwardingLog;
+import io.swarmdns.raft.log.LogStatus;
+import io.swarmdns.raft.log.ReplicatedLog;
 
 /// A log for callers that poll until all committed entries are applied. `status` waits in virtual
 /// time until that is the case or a timeout expires, and then reports all entries as applied.

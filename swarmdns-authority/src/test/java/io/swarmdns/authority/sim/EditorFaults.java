@@ -2,8 +2,8 @@ package io.swarmdns.authority.sim;
 
 import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.gossip.log.ForwardingLog;
-import io.swarmdns.gossip.log.ReplicatedLog;
+import io.swarmdns.raft.log.ForwardingLog;
+import io.swarmdns.raft.log.ReplicatedLog;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.SerialArithmetic;

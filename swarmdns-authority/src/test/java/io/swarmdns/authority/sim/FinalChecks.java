@@ -2,7 +2,7 @@ package io.swarmdns.authority.sim;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.gossip.log.LogSnapshot;
+import io.swarmdns.raft.log.LogSnapshot;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneDigest;

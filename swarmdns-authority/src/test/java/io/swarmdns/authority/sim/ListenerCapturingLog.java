@@ -1,8 +1,8 @@
 package io.swarmdns.authority.sim;
 
-import io.swarmdns.gossip.log.ForwardingLog;
-import io.swarmdns.gossip.log.LogListener;
-import io.swarmdns.gossip.log.ReplicatedLog;
+import io.swarmdns.raft.log.ForwardingLog;
+import io.swarmdns.raft.log.LogListener;
+import io.swarmdns.raft.log.ReplicatedLog;
 import java.util.List;
 
 /// A log that records its subscribed listeners.

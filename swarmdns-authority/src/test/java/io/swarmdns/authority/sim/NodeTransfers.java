@@ -24,7 +24,7 @@ import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.xfrin.RefreshScheduler;
 import io.swarmdns.authority.xfrout.XfrResponder;
-import io.swarmdns.gossip.log.ReplicatedLog;
+import io.swarmdns.raft.log.ReplicatedLog;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;

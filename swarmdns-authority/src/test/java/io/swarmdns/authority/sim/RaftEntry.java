@@ -1,6 +1,6 @@
 package io.swarmdns.authority.sim;
 
-import io.swarmdns.gossip.log.LogMember;
+import io.swarmdns.raft.log.LogMember;
 import java.util.Set;
 import java.util.TreeSet;
 

@@ -1,12 +1,12 @@
 package io.swarmdns.authority.sim;
 
-import io.swarmdns.gossip.log.FollowerProgress;
-import io.swarmdns.gossip.log.LogHealth;
-import io.swarmdns.gossip.log.LogMember;
-import io.swarmdns.gossip.log.LogRole;
-import io.swarmdns.gossip.log.LogStatus;
-import io.swarmdns.gossip.log.MemberChange;
-import io.swarmdns.gossip.log.StubLog;
+import io.swarmdns.raft.log.FollowerProgress;
+import io.swarmdns.raft.log.LogHealth;
+import io.swarmdns.raft.log.LogMember;
+import io.swarmdns.raft.log.LogRole;
+import io.swarmdns.raft.log.LogStatus;
+import io.swarmdns.raft.log.MemberChange;
+import io.swarmdns.raft.log.StubLog;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;

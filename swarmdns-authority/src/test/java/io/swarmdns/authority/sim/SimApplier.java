@@ -1,8 +1,8 @@
 package io.swarmdns.authority.sim;
 
 import io.swarmdns.authority.sim.RaftEntry.Config;
-import io.swarmdns.gossip.log.LogSnapshot;
-import io.swarmdns.gossip.log.LogStateMachine;
+import io.swarmdns.raft.log.LogSnapshot;
+import io.swarmdns.raft.log.LogStateMachine;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

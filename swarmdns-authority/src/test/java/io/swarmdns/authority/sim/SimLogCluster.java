@@ -1,12 +1,12 @@
 package io.swarmdns.authority.sim;
 
-import io.swarmdns.gossip.log.LogCluster;
-import io.swarmdns.gossip.log.LogMember;
-import io.swarmdns.gossip.log.LogMember.Vote;
-import io.swarmdns.gossip.log.LogRole;
-import io.swarmdns.gossip.log.MemberChange;
-import io.swarmdns.gossip.log.RecordingMachine;
-import io.swarmdns.gossip.log.ReplicatedLog;
+import io.swarmdns.raft.log.LogCluster;
+import io.swarmdns.raft.log.LogMember;
+import io.swarmdns.raft.log.LogMember.Vote;
+import io.swarmdns.raft.log.LogRole;
+import io.swarmdns.raft.log.MemberChange;
+import io.swarmdns.raft.log.RecordingMachine;
+import io.swarmdns.raft.log.ReplicatedLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.sim;
 
-import io.swarmdns.gossip.log.LogCluster;
-import io.swarmdns.gossip.log.ReplicatedLogContract;
+import io.swarmdns.raft.log.LogCluster;
+import io.swarmdns.raft.log.ReplicatedLogContract;
 
 /// Runs the contract tests of the real replicated log against the simulated log.
 class SimLogContractTest extends ReplicatedLogContract {

@@ -1,8 +1,8 @@
 package io.swarmdns.authority.sim;
 
-import io.swarmdns.gossip.log.ForwardingLog;
-import io.swarmdns.gossip.log.MemberChange;
-import io.swarmdns.gossip.log.ReplicatedLog;
+import io.swarmdns.raft.log.ForwardingLog;
+import io.swarmdns.raft.log.MemberChange;
+import io.swarmdns.raft.log.ReplicatedLog;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;

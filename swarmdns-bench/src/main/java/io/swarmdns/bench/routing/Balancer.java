@@ -1,6 +1,6 @@
 package io.swarmdns.bench.routing;
 
-import io.swarmdns.gossip.route.RelayFailure;
+import io.swarmdns.routing.pheromone.RelayFailure;
 
 /// A load balancer that distributes the queries of one relaying node (forwarder) over the servers.
 /// Implementations are the SwarmDNS router and the algorithms that it is compared with. Servers are

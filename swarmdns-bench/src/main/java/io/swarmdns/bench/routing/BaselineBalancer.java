@@ -1,8 +1,8 @@
 package io.swarmdns.bench.routing;
 
-import io.swarmdns.gossip.route.RelayFailure;
-import io.swarmdns.gossip.route.RetryBudget;
-import io.swarmdns.gossip.route.RouterConstants;
+import io.swarmdns.routing.pheromone.RelayFailure;
+import io.swarmdns.routing.pheromone.RetryBudget;
+import io.swarmdns.routing.pheromone.RouterConstants;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
 

@@ -1,6 +1,6 @@
 package io.swarmdns.bench.routing;
 
-import io.swarmdns.gossip.route.RelayFailure;
+import io.swarmdns.routing.pheromone.RelayFailure;
 import java.util.random.RandomGenerator;
 
 /// An ideal balancer that no real router can match. The oracle knows every server's current speed

@@ -1,6 +1,6 @@
 package io.swarmdns.bench.routing;
 
-import io.swarmdns.gossip.route.RelayFailure;
+import io.swarmdns.routing.pheromone.RelayFailure;
 import java.util.random.RandomGenerator;
 
 /// Finagle's peak EWMA load balancer. It picks two random servers and chooses the one with the

@@ -1,8 +1,8 @@
 package io.swarmdns.bench.routing;
 
-import io.swarmdns.gossip.route.PheromoneRouter;
-import io.swarmdns.gossip.route.RelayFailure;
-import io.swarmdns.gossip.route.RouterConstants;
+import io.swarmdns.routing.pheromone.PheromoneRouter;
+import io.swarmdns.routing.pheromone.RelayFailure;
+import io.swarmdns.routing.pheromone.RouterConstants;
 import java.util.random.RandomGenerator;
 
 /// Adapts the production [PheromoneRouter] to the simulation.

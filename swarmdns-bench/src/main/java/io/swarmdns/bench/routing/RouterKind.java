@@ -1,6 +1,6 @@
 package io.swarmdns.bench.routing;
 
-import io.swarmdns.gossip.route.RouterConstants;
+import io.swarmdns.routing.pheromone.RouterConstants;
 import java.util.function.BiFunction;
 import java.util.random.RandomGenerator;
 

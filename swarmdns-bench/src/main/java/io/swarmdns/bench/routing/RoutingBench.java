@@ -1,7 +1,7 @@
 package io.swarmdns.bench.routing;
 
 import io.swarmdns.bench.BenchCommand;
-import io.swarmdns.gossip.route.RouterConstants;
+import io.swarmdns.routing.pheromone.RouterConstants;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

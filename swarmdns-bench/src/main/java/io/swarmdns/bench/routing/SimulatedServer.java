@@ -1,6 +1,6 @@
 package io.swarmdns.bench.routing;
 
-import io.swarmdns.gossip.route.LoadMeter;
+import io.swarmdns.routing.pheromone.LoadMeter;
 import java.util.ArrayDeque;
 import java.util.Queue;
 

@@ -3,7 +3,7 @@ package io.swarmdns.bench.routing;
 import io.swarmdns.bench.routing.Attempt.Query;
 import io.swarmdns.bench.routing.DisturbanceSchedule.Change;
 import io.swarmdns.bench.routing.DisturbanceSchedule.Effect;
-import io.swarmdns.gossip.route.RelayFailure;
+import io.swarmdns.routing.pheromone.RelayFailure;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

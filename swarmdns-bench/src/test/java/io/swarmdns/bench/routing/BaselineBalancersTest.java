@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.swarmdns.bench.routing.RouterKind.Baselines;
 import io.swarmdns.bench.routing.Scenario.Disturbance;
 import io.swarmdns.bench.routing.Scenario.Service;
-import io.swarmdns.gossip.route.RouterConstants;
+import io.swarmdns.routing.pheromone.RouterConstants;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -8,7 +8,7 @@ import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.cluster.node.IssuingKeyService;
 import io.swarmdns.cluster.status.NodeWarning;
-import io.swarmdns.gossip.identity.IssuerKey;
+import io.swarmdns.peer.identity.IssuerKey;
 import io.swarmdns.proto.Role;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SignerKeys;

@@ -4,7 +4,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.swarmdns.backup.vault.ObjectName;
-import io.swarmdns.gossip.channel.GrpcError;
+import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.proto.ObjectPiece;
 import java.io.IOException;
 import java.io.InputStream;

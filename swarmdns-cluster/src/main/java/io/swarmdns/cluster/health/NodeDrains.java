@@ -9,7 +9,7 @@ import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSamples;
 import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.cluster.status.NodeWarning;
-import io.swarmdns.gossip.identity.PrivateFiles;
+import io.swarmdns.peer.identity.PrivateFiles;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.TargetDrain;
 import io.swarmdns.proto.TargetDrains;

@@ -2,7 +2,7 @@ package io.swarmdns.cluster.node;
 
 import io.swarmdns.cluster.replica.LeaderContact;
 import io.swarmdns.cluster.storage.ClusterFiles;
-import io.swarmdns.gossip.identity.PrivateFiles;
+import io.swarmdns.peer.identity.PrivateFiles;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.TaskMonitor;
 import java.io.IOException;

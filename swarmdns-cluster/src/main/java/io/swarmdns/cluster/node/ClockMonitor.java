@@ -2,7 +2,7 @@ package io.swarmdns.cluster.node;
 
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.cluster.status.NodeWarning;
-import io.swarmdns.gossip.identity.ClockSkew;
+import io.swarmdns.peer.identity.ClockSkew;
 import io.swarmdns.system.NodeClock;
 import io.swarmdns.system.SharedTimer;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package io.swarmdns.cluster.node;
 
 import io.swarmdns.cluster.recovery.RecoveryMonitor;
-import io.swarmdns.gossip.channel.PeerPoller;
-import io.swarmdns.gossip.identity.ClockSkew;
-import io.swarmdns.gossip.identity.HostPort;
-import io.swarmdns.gossip.identity.NodeStatusClient;
+import io.swarmdns.peer.channel.PeerPoller;
+import io.swarmdns.peer.identity.ClockSkew;
+import io.swarmdns.peer.identity.HostPort;
+import io.swarmdns.peer.identity.NodeStatusClient;
 import io.swarmdns.system.SharedTimer;
 import java.time.Duration;
 import java.time.InstantSource;

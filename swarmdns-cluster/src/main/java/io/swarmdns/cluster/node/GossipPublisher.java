@@ -5,9 +5,9 @@ import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.cluster.replica.LocalGroup;
 import io.swarmdns.cluster.replica.LocalGroups;
 import io.swarmdns.cluster.status.NodeState;
-import io.swarmdns.gossip.identity.ClusterTrust;
-import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.membership.Membership;
+import io.swarmdns.peer.identity.ClusterTrust;
+import io.swarmdns.raft.log.LogHealth;
 import java.util.List;
 
 /// Updates the parts of this node's gossip metadata that change while the node runs.

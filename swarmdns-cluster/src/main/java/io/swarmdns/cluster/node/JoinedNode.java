@@ -3,7 +3,7 @@ package io.swarmdns.cluster.node;
 import io.swarmdns.cluster.relay.RelayEndpoints;
 import io.swarmdns.cluster.replica.LocalGroups;
 import io.swarmdns.cluster.replica.Peers;
-import io.swarmdns.gossip.channel.LocalControlServer;
+import io.swarmdns.peer.channel.LocalControlServer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;

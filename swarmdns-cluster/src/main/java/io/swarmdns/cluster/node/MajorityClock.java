@@ -1,6 +1,6 @@
 package io.swarmdns.cluster.node;
 
-import io.swarmdns.gossip.channel.PeerPoller;
+import io.swarmdns.peer.channel.PeerPoller;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.swarmdns.cluster.node;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.gossip.identity.CertificateRenewal;
-import io.swarmdns.gossip.identity.Certificates;
-import io.swarmdns.gossip.identity.EnrolmentClient;
-import io.swarmdns.gossip.identity.HostPort;
+import io.swarmdns.peer.identity.CertificateRenewal;
+import io.swarmdns.peer.identity.Certificates;
+import io.swarmdns.peer.identity.EnrolmentClient;
+import io.swarmdns.peer.identity.HostPort;
 import io.swarmdns.proto.PeerGrpc;
 import io.swarmdns.proto.RenewRequest;
 import java.io.IOException;

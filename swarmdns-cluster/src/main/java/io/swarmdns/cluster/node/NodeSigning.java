@@ -10,7 +10,7 @@ import io.swarmdns.cluster.replica.GroupReplica;
 import io.swarmdns.cluster.replica.LocalGroups;
 import io.swarmdns.cluster.replica.Peers;
 import io.swarmdns.cluster.storage.ClusterOptions;
-import io.swarmdns.gossip.identity.ClusterTrust;
+import io.swarmdns.peer.identity.ClusterTrust;
 import io.swarmdns.zone.store.ServedZones;
 import java.util.Optional;
 import java.util.function.Supplier;

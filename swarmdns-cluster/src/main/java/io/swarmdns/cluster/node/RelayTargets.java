@@ -1,9 +1,9 @@
 package io.swarmdns.cluster.node;
 
-import io.swarmdns.gossip.identity.HostPort;
-import io.swarmdns.gossip.relay.RelayPeer;
+import io.swarmdns.peer.identity.HostPort;
 import io.swarmdns.proto.EnrolledNode;
 import io.swarmdns.proto.Role;
+import io.swarmdns.routing.relay.RelayPeer;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.recovery;
 
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.gossip.identity.CertifiedSubject;
+import io.swarmdns.peer.identity.CertifiedSubject;
 import io.swarmdns.proto.BranchPoint;
 import io.swarmdns.proto.EnrolledNode;
 import io.swarmdns.proto.RecoveryRecord;

@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.relay;
 
-import io.swarmdns.gossip.relay.ClientQuery;
-import io.swarmdns.gossip.relay.RelayedQueryHandler;
+import io.swarmdns.routing.relay.ClientQuery;
+import io.swarmdns.routing.relay.RelayedQueryHandler;
 import io.swarmdns.system.RateLimitedLogger;
 import io.swarmdns.transport.core.ClientAddress;
 import io.swarmdns.transport.core.RelayedResponses;

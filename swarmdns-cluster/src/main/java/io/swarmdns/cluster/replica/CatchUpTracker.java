@@ -1,8 +1,8 @@
 package io.swarmdns.cluster.replica;
 
-import io.swarmdns.gossip.log.LogHealth;
-import io.swarmdns.gossip.log.LogRole;
-import io.swarmdns.gossip.log.LogStatus;
+import io.swarmdns.raft.log.LogHealth;
+import io.swarmdns.raft.log.LogRole;
+import io.swarmdns.raft.log.LogStatus;
 import io.swarmdns.zone.store.Freshness;
 import java.time.Duration;
 import java.util.function.LongSupplier;

@@ -1,9 +1,9 @@
 package io.swarmdns.cluster.replica;
 
-import io.swarmdns.gossip.log.ReplicatedLog;
 import io.swarmdns.proto.BranchPoint;
 import io.swarmdns.proto.EntryId;
 import io.swarmdns.proto.LogEntry;
+import io.swarmdns.raft.log.ReplicatedLog;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.swarmdns.cluster.replica;
 
-import io.swarmdns.gossip.log.LogHealth;
-import io.swarmdns.gossip.log.LogListener;
-import io.swarmdns.gossip.log.ReplicatedLog;
+import io.swarmdns.raft.log.LogHealth;
+import io.swarmdns.raft.log.LogListener;
+import io.swarmdns.raft.log.ReplicatedLog;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;

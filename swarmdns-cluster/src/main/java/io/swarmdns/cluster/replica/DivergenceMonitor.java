@@ -6,10 +6,10 @@ import static java.util.stream.Collectors.toSet;
 
 import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.placement.PeerIds;
-import io.swarmdns.gossip.log.LogMember;
-import io.swarmdns.gossip.log.LogStatus;
 import io.swarmdns.proto.AppliedReport;
 import io.swarmdns.proto.CheckReplicaReply;
+import io.swarmdns.raft.log.LogMember;
+import io.swarmdns.raft.log.LogStatus;
 import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
 import java.util.Optional;

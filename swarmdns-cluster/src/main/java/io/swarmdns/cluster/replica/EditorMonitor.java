@@ -2,7 +2,7 @@ package io.swarmdns.cluster.replica;
 
 import io.swarmdns.authority.edit.StallDetector;
 import io.swarmdns.authority.placement.PeerIds;
-import io.swarmdns.gossip.log.ReplicatedLog;
+import io.swarmdns.raft.log.ReplicatedLog;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.concurrent.Executor;

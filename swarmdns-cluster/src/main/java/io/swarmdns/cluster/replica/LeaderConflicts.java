@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.replica;
 
 import io.swarmdns.authority.placement.PeerIds;
-import io.swarmdns.gossip.log.LogStatus;
+import io.swarmdns.raft.log.LogStatus;
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;

@@ -1,8 +1,8 @@
 package io.swarmdns.cluster.replica;
 
 import io.swarmdns.authority.placement.PeerIds;
-import io.swarmdns.gossip.log.ReplicatedLog;
-import io.swarmdns.gossip.log.Successors;
+import io.swarmdns.raft.log.ReplicatedLog;
+import io.swarmdns.raft.log.Successors;
 import io.swarmdns.system.ExceptionText;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;

@@ -3,7 +3,7 @@ package io.swarmdns.cluster.replica;
 import io.swarmdns.authority.leader.ProgressExchange;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.settings.FeatureLevel;
-import io.swarmdns.gossip.log.LogStatus;
+import io.swarmdns.raft.log.LogStatus;
 
 /// Detects the network faults of one placement group that Raft does not notice, and queries the
 /// other holders while the leader cannot report their progress. Thread-safe, but one thread calls

@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.replica;
 
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.gossip.log.ReplicatedLog;
+import io.swarmdns.raft.log.ReplicatedLog;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;

@@ -1,6 +1,6 @@
 package io.swarmdns.cluster.replica;
 
-import io.swarmdns.gossip.identity.PrivateFiles;
+import io.swarmdns.peer.identity.PrivateFiles;
 import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import io.grpc.Channel;
 import io.grpc.Deadline;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.swarmdns.gossip.channel.GrpcError;
+import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.proto.NodeReport;
 import io.swarmdns.proto.NodeReportRequest;
 import io.swarmdns.proto.PeerStatisticsGrpc;

@@ -2,9 +2,9 @@ package io.swarmdns.cluster.stats;
 
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
-import io.swarmdns.gossip.channel.Caller;
-import io.swarmdns.gossip.channel.ResponseStream;
-import io.swarmdns.gossip.identity.CertifiedSubject;
+import io.swarmdns.peer.channel.Caller;
+import io.swarmdns.peer.channel.ResponseStream;
+import io.swarmdns.peer.identity.CertifiedSubject;
 import io.swarmdns.proto.NodeReport;
 import io.swarmdns.proto.NodeReportRequest;
 import io.swarmdns.proto.PeerStatisticsGrpc;

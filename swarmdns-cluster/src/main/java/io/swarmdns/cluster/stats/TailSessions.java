@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.stats;
 
 import io.grpc.Status;
-import io.swarmdns.gossip.channel.GrpcError;
+import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.proto.LiveQuery;
 import io.swarmdns.proto.TailReply;
 import io.swarmdns.proto.TailRequest;

@@ -1,8 +1,8 @@
 package io.swarmdns.cluster.status;
 
-import io.swarmdns.gossip.relay.PeerPheromone;
-import io.swarmdns.gossip.relay.RelayCounters;
-import io.swarmdns.gossip.relay.RelayServiceCounters;
+import io.swarmdns.routing.relay.PeerPheromone;
+import io.swarmdns.routing.relay.RelayCounters;
+import io.swarmdns.routing.relay.RelayServiceCounters;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.swarmdns.cluster.storage;
 
-import io.swarmdns.gossip.identity.BootstrapPlan;
-import io.swarmdns.gossip.identity.IdentityDirectory;
-import io.swarmdns.gossip.identity.IdentityException;
+import io.swarmdns.peer.identity.BootstrapPlan;
+import io.swarmdns.peer.identity.IdentityDirectory;
+import io.swarmdns.peer.identity.IdentityException;
 import io.swarmdns.proto.RecoveryRecord;
 import io.swarmdns.system.FileTrees;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.swarmdns.cluster.storage;
 
 import io.swarmdns.authority.dnssec.hsm.HsmOptions;
-import io.swarmdns.gossip.identity.BootstrapPlan;
-import io.swarmdns.gossip.identity.HostPort;
+import io.swarmdns.peer.identity.BootstrapPlan;
+import io.swarmdns.peer.identity.HostPort;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.storage;
 
-import io.swarmdns.gossip.identity.PrivateFiles;
-import io.swarmdns.gossip.log.LogHealth;
+import io.swarmdns.peer.identity.PrivateFiles;
+import io.swarmdns.raft.log.LogHealth;
 import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
 import java.nio.file.Files;

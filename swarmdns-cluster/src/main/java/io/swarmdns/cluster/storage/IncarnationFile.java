@@ -1,9 +1,9 @@
 package io.swarmdns.cluster.storage;
 
 import io.swarmdns.authority.placement.PeerIds;
-import io.swarmdns.gossip.identity.Admission;
-import io.swarmdns.gossip.identity.PrivateFiles;
-import io.swarmdns.gossip.log.ratis.RatisLog;
+import io.swarmdns.peer.identity.Admission;
+import io.swarmdns.peer.identity.PrivateFiles;
+import io.swarmdns.raft.ratis.RatisLog;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.ProblemMarkers;
 import java.io.IOException;

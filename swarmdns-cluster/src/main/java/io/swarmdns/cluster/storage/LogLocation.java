@@ -1,6 +1,6 @@
 package io.swarmdns.cluster.storage;
 
-import io.swarmdns.gossip.identity.Admission;
+import io.swarmdns.peer.identity.Admission;
 import io.swarmdns.proto.GroupLog;
 import io.swarmdns.proto.PlacedGroup;
 import java.io.IOException;

@@ -1,16 +1,16 @@
 package io.swarmdns.cluster.storage;
 
 import io.swarmdns.authority.placement.PeerIds;
-import io.swarmdns.gossip.identity.Admission;
-import io.swarmdns.gossip.identity.ClusterTrust;
-import io.swarmdns.gossip.log.LogMember;
-import io.swarmdns.gossip.log.LogStateMachine;
-import io.swarmdns.gossip.log.ratis.LogLostException;
-import io.swarmdns.gossip.log.ratis.RatisLog;
-import io.swarmdns.gossip.log.ratis.RatisLogOptions;
-import io.swarmdns.gossip.log.ratis.RatisLogOptions.DiskReserve;
-import io.swarmdns.gossip.log.ratis.RatisLogOptions.Timing;
-import io.swarmdns.gossip.log.ratis.SharedHeartbeats;
+import io.swarmdns.peer.identity.Admission;
+import io.swarmdns.peer.identity.ClusterTrust;
+import io.swarmdns.raft.log.LogMember;
+import io.swarmdns.raft.log.LogStateMachine;
+import io.swarmdns.raft.ratis.LogLostException;
+import io.swarmdns.raft.ratis.RatisLog;
+import io.swarmdns.raft.ratis.RatisLogOptions;
+import io.swarmdns.raft.ratis.RatisLogOptions.DiskReserve;
+import io.swarmdns.raft.ratis.RatisLogOptions.Timing;
+import io.swarmdns.raft.ratis.SharedHeartbeats;
 import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
 import java.nio.file.Path;

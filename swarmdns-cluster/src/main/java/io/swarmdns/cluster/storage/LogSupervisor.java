@@ -1,12 +1,12 @@
 package io.swarmdns.cluster.storage;
 
 import io.swarmdns.authority.placement.PeerIds;
-import io.swarmdns.gossip.log.LogHealth;
-import io.swarmdns.gossip.log.LogListener;
-import io.swarmdns.gossip.log.LogRole;
-import io.swarmdns.gossip.log.ReplaceableLog;
-import io.swarmdns.gossip.log.ratis.LogLostException;
-import io.swarmdns.gossip.log.ratis.RatisLog;
+import io.swarmdns.raft.log.LogHealth;
+import io.swarmdns.raft.log.LogListener;
+import io.swarmdns.raft.log.LogRole;
+import io.swarmdns.raft.log.ReplaceableLog;
+import io.swarmdns.raft.ratis.LogLostException;
+import io.swarmdns.raft.ratis.RatisLog;
 import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
 import java.time.Duration;

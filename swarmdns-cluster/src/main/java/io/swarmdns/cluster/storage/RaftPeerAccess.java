@@ -1,10 +1,10 @@
 package io.swarmdns.cluster.storage;
 
 import io.swarmdns.authority.placement.PeerIds;
-import io.swarmdns.gossip.identity.CertifiedKey;
-import io.swarmdns.gossip.identity.CertifiedSubject;
-import io.swarmdns.gossip.identity.ClusterTrust;
-import io.swarmdns.gossip.log.ratis.PeerAccess;
+import io.swarmdns.peer.identity.CertifiedKey;
+import io.swarmdns.peer.identity.CertifiedSubject;
+import io.swarmdns.peer.identity.ClusterTrust;
+import io.swarmdns.raft.ratis.PeerAccess;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.function.BooleanSupplier;

@@ -1,6 +1,6 @@
 package io.swarmdns.cluster.storage;
 
-import io.swarmdns.gossip.identity.IdentityDirectory;
+import io.swarmdns.peer.identity.IdentityDirectory;
 import io.swarmdns.proto.RecoveryRecord;
 import io.swarmdns.proto.RecoveryState;
 import java.io.IOException;

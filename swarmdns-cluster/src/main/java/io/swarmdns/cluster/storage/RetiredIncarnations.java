@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.storage;
 
 import io.swarmdns.authority.settings.FeatureLevel;
-import io.swarmdns.gossip.identity.PrivateFiles;
+import io.swarmdns.peer.identity.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.gossip.log.CommittedEntries;
 import io.swarmdns.proto.ChangesetBatch;
 import io.swarmdns.proto.LogEntry;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.raft.log.CommittedEntries;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -12,7 +12,7 @@ import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.Room;
-import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.proto.StoredObject;
 import io.swarmdns.proto.VaultGrpc;
 import java.io.IOException;

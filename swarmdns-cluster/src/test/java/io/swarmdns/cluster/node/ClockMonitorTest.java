@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.cluster.storage.ClusterFiles;
-import io.swarmdns.gossip.identity.ClockSkew;
+import io.swarmdns.peer.identity.ClockSkew;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
 package io.swarmdns.cluster.node;
 
-import io.swarmdns.gossip.log.FollowerProgress;
-import io.swarmdns.gossip.log.ForwardingLog;
-import io.swarmdns.gossip.log.LogHealth;
-import io.swarmdns.gossip.log.LogListener;
-import io.swarmdns.gossip.log.LogMember;
-import io.swarmdns.gossip.log.LogRole;
-import io.swarmdns.gossip.log.LogStatus;
-import io.swarmdns.gossip.log.ReplicatedLog;
+import io.swarmdns.raft.log.FollowerProgress;
+import io.swarmdns.raft.log.ForwardingLog;
+import io.swarmdns.raft.log.LogHealth;
+import io.swarmdns.raft.log.LogListener;
+import io.swarmdns.raft.log.LogMember;
+import io.swarmdns.raft.log.LogRole;
+import io.swarmdns.raft.log.LogStatus;
+import io.swarmdns.raft.log.ReplicatedLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

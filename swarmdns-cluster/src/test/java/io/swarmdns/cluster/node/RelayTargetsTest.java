@@ -2,10 +2,10 @@ package io.swarmdns.cluster.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.swarmdns.gossip.identity.HostPort;
-import io.swarmdns.gossip.relay.RelayPeer;
+import io.swarmdns.peer.identity.HostPort;
 import io.swarmdns.proto.EnrolledNode;
 import io.swarmdns.proto.Role;
+import io.swarmdns.routing.relay.RelayPeer;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

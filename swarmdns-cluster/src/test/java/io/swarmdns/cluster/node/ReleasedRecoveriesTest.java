@@ -2,7 +2,7 @@ package io.swarmdns.cluster.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.swarmdns.gossip.identity.IdentityDirectory;
+import io.swarmdns.peer.identity.IdentityDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;

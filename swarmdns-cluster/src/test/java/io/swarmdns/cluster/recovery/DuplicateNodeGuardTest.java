@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.swarmdns.cluster.node.ClusterFounder;
 import io.swarmdns.cluster.storage.ClusterFiles;
-import io.swarmdns.gossip.channel.PeerPoller;
-import io.swarmdns.gossip.identity.ClusterTrust;
-import io.swarmdns.gossip.identity.HostPort;
+import io.swarmdns.peer.channel.PeerPoller;
+import io.swarmdns.peer.identity.ClusterTrust;
+import io.swarmdns.peer.identity.HostPort;
 import io.swarmdns.testkit.time.Poll;
 import java.io.IOException;
 import java.net.InetAddress;

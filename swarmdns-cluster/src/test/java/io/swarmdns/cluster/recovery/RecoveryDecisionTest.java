@@ -7,7 +7,7 @@ import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.recovery.RecoveryDecision.Action;
 import io.swarmdns.cluster.recovery.RecoveryDecision.Situation;
 import io.swarmdns.cluster.storage.OfflineGroupState;
-import io.swarmdns.gossip.identity.CertifiedSubject;
+import io.swarmdns.peer.identity.CertifiedSubject;
 import io.swarmdns.proto.EnrolledNode;
 import io.swarmdns.proto.LogEntry;
 import io.swarmdns.proto.PlacedGroup;

@@ -3,8 +3,8 @@ package io.swarmdns.cluster.relay;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import io.swarmdns.gossip.relay.ClientQuery;
-import io.swarmdns.gossip.relay.RelayedQueryHandler.Outcome;
+import io.swarmdns.routing.relay.ClientQuery;
+import io.swarmdns.routing.relay.RelayedQueryHandler.Outcome;
 import io.swarmdns.zone.answer.QueryCounters;
 import io.swarmdns.zone.answer.QueryTap;
 import io.swarmdns.zone.answer.Responder;

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.cluster.replica.PeerComparison.Result;
-import io.swarmdns.gossip.log.LogHealth;
-import io.swarmdns.gossip.log.LogMember;
-import io.swarmdns.gossip.log.LogMember.Vote;
-import io.swarmdns.gossip.log.LogRole;
-import io.swarmdns.gossip.log.LogStatus;
+import io.swarmdns.raft.log.LogHealth;
+import io.swarmdns.raft.log.LogMember;
+import io.swarmdns.raft.log.LogMember.Vote;
+import io.swarmdns.raft.log.LogRole;
+import io.swarmdns.raft.log.LogStatus;
 import io.swarmdns.zone.store.Freshness;
 import java.time.Duration;
 import java.util.Map;

@@ -2,14 +2,14 @@ package io.swarmdns.cluster.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.swarmdns.gossip.log.FollowerProgress;
-import io.swarmdns.gossip.log.ForwardingLog;
-import io.swarmdns.gossip.log.LogHealth;
-import io.swarmdns.gossip.log.LogMember;
-import io.swarmdns.gossip.log.LogMember.Vote;
-import io.swarmdns.gossip.log.LogRole;
-import io.swarmdns.gossip.log.LogStatus;
-import io.swarmdns.gossip.log.ReplicatedLog;
+import io.swarmdns.raft.log.FollowerProgress;
+import io.swarmdns.raft.log.ForwardingLog;
+import io.swarmdns.raft.log.LogHealth;
+import io.swarmdns.raft.log.LogMember;
+import io.swarmdns.raft.log.LogMember.Vote;
+import io.swarmdns.raft.log.LogRole;
+import io.swarmdns.raft.log.LogStatus;
+import io.swarmdns.raft.log.ReplicatedLog;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.live.ProgressTracker;
-import io.swarmdns.gossip.log.LogHealth;
-import io.swarmdns.gossip.log.LogMember;
-import io.swarmdns.gossip.log.LogMember.Vote;
-import io.swarmdns.gossip.log.LogRole;
-import io.swarmdns.gossip.log.LogStatus;
 import io.swarmdns.proto.AppliedReport;
 import io.swarmdns.proto.CheckReplicaReply;
+import io.swarmdns.raft.log.LogHealth;
+import io.swarmdns.raft.log.LogMember;
+import io.swarmdns.raft.log.LogMember.Vote;
+import io.swarmdns.raft.log.LogRole;
+import io.swarmdns.raft.log.LogStatus;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.swarmdns.gossip.membership;
 
 import io.scalecube.cluster.transport.api.Message;
 import io.scalecube.cluster.transport.api.Transport;
-import io.swarmdns.gossip.channel.PeerChannels;
-import io.swarmdns.gossip.identity.CertifiedSubject;
+import io.swarmdns.peer.channel.PeerChannels;
+import io.swarmdns.peer.identity.CertifiedSubject;
 import io.swarmdns.proto.GossipFrame;
 import io.swarmdns.proto.MembershipRecord;
 import io.swarmdns.proto.MembershipTable;

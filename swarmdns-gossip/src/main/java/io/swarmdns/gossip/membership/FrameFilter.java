@@ -1,7 +1,7 @@
 package io.swarmdns.gossip.membership;
 
-import io.swarmdns.gossip.identity.CertifiedSubject;
-import io.swarmdns.gossip.identity.TokenBucket;
+import io.swarmdns.peer.identity.CertifiedSubject;
+import io.swarmdns.peer.identity.TokenBucket;
 import io.swarmdns.proto.GossipBatch;
 import io.swarmdns.proto.GossipFrame;
 import io.swarmdns.proto.MemberId;

@@ -1,6 +1,6 @@
 package io.swarmdns.gossip.membership;
 
-import io.swarmdns.gossip.identity.HostPort;
+import io.swarmdns.peer.identity.HostPort;
 import io.swarmdns.proto.NodeMetadata;
 import java.time.Instant;
 

@@ -1,7 +1,7 @@
 package io.swarmdns.gossip.membership;
 
-import io.swarmdns.gossip.identity.HostPort;
-import io.swarmdns.gossip.identity.NodeName;
+import io.swarmdns.peer.identity.HostPort;
+import io.swarmdns.peer.identity.NodeName;
 import java.util.Optional;
 
 /// A gossip address: `name@host:port`, or `@host:port` for a seed with an unknown name. The name

@@ -1,7 +1,7 @@
 package io.swarmdns.gossip.membership;
 
-import io.swarmdns.gossip.identity.CertifiedSubject;
-import io.swarmdns.gossip.identity.NodeName;
+import io.swarmdns.peer.identity.CertifiedSubject;
+import io.swarmdns.peer.identity.NodeName;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -2,12 +2,12 @@ package io.swarmdns.gossip.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.swarmdns.gossip.channel.ClusterServer;
-import io.swarmdns.gossip.channel.PeerChannels;
-import io.swarmdns.gossip.identity.CertifiedSubject;
-import io.swarmdns.gossip.identity.ClusterTrust;
-import io.swarmdns.gossip.identity.HostPort;
-import io.swarmdns.gossip.identity.TestCluster;
+import io.swarmdns.peer.channel.ClusterServer;
+import io.swarmdns.peer.channel.PeerChannels;
+import io.swarmdns.peer.identity.CertifiedSubject;
+import io.swarmdns.peer.identity.ClusterTrust;
+import io.swarmdns.peer.identity.HostPort;
+import io.swarmdns.peer.identity.TestCluster;
 import io.swarmdns.proto.GossipFrame;
 import io.swarmdns.proto.MemberId;
 import io.swarmdns.proto.MembershipRecord;

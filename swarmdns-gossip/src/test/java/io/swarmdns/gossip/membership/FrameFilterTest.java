@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.swarmdns.gossip.identity.CertifiedSubject;
 import io.swarmdns.gossip.membership.FrameFilter.Accepted;
 import io.swarmdns.gossip.membership.FrameFilter.Dropped;
 import io.swarmdns.gossip.membership.FrameFilter.Verdict;
+import io.swarmdns.peer.identity.CertifiedSubject;
 import io.swarmdns.proto.GossipBatch;
 import io.swarmdns.proto.GossipFrame;
 import io.swarmdns.proto.MemberId;

@@ -3,8 +3,8 @@ package io.swarmdns.gossip.membership;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.membership.MembershipListener.Departure;
+import io.swarmdns.peer.identity.HostPort;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.Phase;
 import java.time.Instant;

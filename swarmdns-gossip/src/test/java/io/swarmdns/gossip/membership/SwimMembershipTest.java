@@ -3,9 +3,9 @@ package io.swarmdns.gossip.membership;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.gossip.identity.HostPort;
-import io.swarmdns.gossip.identity.Identity;
-import io.swarmdns.gossip.identity.TestCluster;
+import io.swarmdns.peer.identity.HostPort;
+import io.swarmdns.peer.identity.Identity;
+import io.swarmdns.peer.identity.TestCluster;
 import io.swarmdns.proto.Phase;
 import io.swarmdns.testkit.time.Poll;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package io.swarmdns.gossip.membership;
 
-import io.swarmdns.gossip.channel.ClusterServer;
-import io.swarmdns.gossip.channel.PeerChannels;
-import io.swarmdns.gossip.identity.ClusterTrust;
-import io.swarmdns.gossip.identity.HostPort;
-import io.swarmdns.gossip.identity.Identity;
-import io.swarmdns.gossip.identity.TestCluster;
+import io.swarmdns.peer.channel.ClusterServer;
+import io.swarmdns.peer.channel.PeerChannels;
+import io.swarmdns.peer.identity.ClusterTrust;
+import io.swarmdns.peer.identity.HostPort;
+import io.swarmdns.peer.identity.Identity;
+import io.swarmdns.peer.identity.TestCluster;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.Phase;
 import io.swarmdns.proto.Role;

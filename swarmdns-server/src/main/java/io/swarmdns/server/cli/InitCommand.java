@@ -2,7 +2,7 @@ package io.swarmdns.server.cli;
 
 import io.swarmdns.cluster.node.ClusterFounder;
 import io.swarmdns.cluster.storage.ClusterFiles;
-import io.swarmdns.gossip.identity.HostPort;
+import io.swarmdns.peer.identity.HostPort;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.daemon.DataDirectory;
 import io.swarmdns.server.daemon.LocalHostAddress;

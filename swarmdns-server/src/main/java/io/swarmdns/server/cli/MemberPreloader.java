@@ -1,7 +1,7 @@
 package io.swarmdns.server.cli;
 
 import io.swarmdns.cluster.storage.ClusterFiles;
-import io.swarmdns.gossip.channel.ChannelTls;
+import io.swarmdns.peer.channel.ChannelTls;
 import io.swarmdns.proto.Setting;
 import java.lang.management.ManagementFactory;
 

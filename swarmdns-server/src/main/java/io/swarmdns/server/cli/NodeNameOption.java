@@ -1,6 +1,6 @@
 package io.swarmdns.server.cli;
 
-import io.swarmdns.gossip.identity.NodeName;
+import io.swarmdns.peer.identity.NodeName;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.daemon.NodeOptions;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.swarmdns.server.cli;
 
 import io.swarmdns.cluster.storage.ClusterFiles;
-import io.swarmdns.gossip.identity.IdentityDirectory;
-import io.swarmdns.gossip.identity.IdentityException;
+import io.swarmdns.peer.identity.IdentityDirectory;
+import io.swarmdns.peer.identity.IdentityException;
 import io.swarmdns.server.daemon.DataDirectory;
 import io.swarmdns.server.daemon.ServerVersion;
 import java.nio.file.Path;

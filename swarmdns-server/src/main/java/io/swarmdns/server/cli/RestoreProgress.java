@@ -1,6 +1,6 @@
 package io.swarmdns.server.cli;
 
-import io.swarmdns.gossip.log.LogSnapshot;
+import io.swarmdns.raft.log.LogSnapshot;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

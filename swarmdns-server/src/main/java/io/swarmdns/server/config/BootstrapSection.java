@@ -1,7 +1,7 @@
 package io.swarmdns.server.config;
 
-import io.swarmdns.gossip.identity.BootstrapPeer;
-import io.swarmdns.gossip.identity.BootstrapPlan;
+import io.swarmdns.peer.identity.BootstrapPeer;
+import io.swarmdns.peer.identity.BootstrapPlan;
 import io.swarmdns.proto.Role;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.OwnVault;
 import io.swarmdns.backup.vault.VaultPlace;
 import io.swarmdns.cluster.status.NodeWarning;
-import io.swarmdns.gossip.identity.PrivateFiles;
+import io.swarmdns.peer.identity.PrivateFiles;
 import io.swarmdns.server.config.Configuration;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.node.ClusterNode;
 import io.swarmdns.cluster.relay.RelayEndpoints;
 import io.swarmdns.cluster.status.NodeState;
-import io.swarmdns.gossip.route.LoopUtilization;
+import io.swarmdns.routing.pheromone.LoopUtilization;
 import io.swarmdns.zone.cookie.CookieSecrets;
 import java.io.IOException;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.swarmdns.server.daemon;
 
-import io.swarmdns.gossip.identity.HostPort;
+import io.swarmdns.peer.identity.HostPort;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.Inet4Address;

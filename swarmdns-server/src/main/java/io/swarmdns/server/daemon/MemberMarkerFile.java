@@ -1,6 +1,6 @@
 package io.swarmdns.server.daemon;
 
-import io.swarmdns.gossip.identity.IdentityException;
+import io.swarmdns.peer.identity.IdentityException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,7 +10,7 @@ import io.swarmdns.cluster.node.ZoneStores;
 import io.swarmdns.cluster.stats.NodeStatistics;
 import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.cluster.storage.ClusterFiles;
-import io.swarmdns.gossip.log.ratis.RatisLogOptions.DiskReserve;
+import io.swarmdns.raft.ratis.RatisLogOptions.DiskReserve;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.system.SharedTimer;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package io.swarmdns.server.daemon;
 
 import io.swarmdns.cluster.storage.ClusterFiles;
-import io.swarmdns.gossip.identity.BootstrapPlan;
-import io.swarmdns.gossip.identity.ClusterId;
-import io.swarmdns.gossip.identity.Identity;
-import io.swarmdns.gossip.identity.NodeStatusClient;
-import io.swarmdns.gossip.identity.NodeStatusClient.RevocationStatus;
-import io.swarmdns.gossip.identity.PrivateFiles;
+import io.swarmdns.peer.identity.BootstrapPlan;
+import io.swarmdns.peer.identity.ClusterId;
+import io.swarmdns.peer.identity.Identity;
+import io.swarmdns.peer.identity.NodeStatusClient;
+import io.swarmdns.peer.identity.NodeStatusClient.RevocationStatus;
+import io.swarmdns.peer.identity.PrivateFiles;
 import io.swarmdns.proto.RecoveryRecord;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.system.FileTrees;

@@ -5,7 +5,7 @@ import io.swarmdns.cluster.node.ClusterFounder;
 import io.swarmdns.cluster.node.ClusterNode;
 import io.swarmdns.cluster.relay.RelayEndpoints;
 import io.swarmdns.cluster.status.NodeState;
-import io.swarmdns.gossip.channel.ActivationSocket;
+import io.swarmdns.peer.channel.ActivationSocket;
 import io.swarmdns.server.zones.LoadReport;
 import io.swarmdns.server.zones.ZoneDirectory;
 import io.swarmdns.server.zones.ZoneImageCache;

@@ -1,6 +1,6 @@
 package io.swarmdns.server.daemon;
 
-import io.swarmdns.gossip.relay.QueryRelay;
+import io.swarmdns.routing.relay.QueryRelay;
 import io.swarmdns.system.ThreadNice;
 import io.swarmdns.transport.Frontends;
 import java.io.IOException;

@@ -9,7 +9,7 @@ import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.cluster.status.NodeWarning;
-import io.swarmdns.gossip.log.ratis.RatisLog;
+import io.swarmdns.raft.ratis.RatisLog;
 import io.swarmdns.system.ProblemMarkers;
 import io.swarmdns.system.TaskMonitor;
 import java.io.UncheckedIOException;

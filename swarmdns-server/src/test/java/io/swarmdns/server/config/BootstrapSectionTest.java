@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.gossip.identity.BootstrapPeer;
-import io.swarmdns.gossip.identity.HostPort;
+import io.swarmdns.peer.identity.BootstrapPeer;
+import io.swarmdns.peer.identity.HostPort;
 import io.swarmdns.proto.Role;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.cluster.node.ClusterFounder;
 import io.swarmdns.cluster.storage.ClusterFiles;
-import io.swarmdns.gossip.identity.IdentityException;
+import io.swarmdns.peer.identity.IdentityException;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.system.FileTrees;
 import java.io.IOException;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.gossip.identity.AdminIdentityPem;
-import io.swarmdns.gossip.identity.CertifiedSubject;
-import io.swarmdns.gossip.identity.IdentityDirectory;
+import io.swarmdns.peer.identity.AdminIdentityPem;
+import io.swarmdns.peer.identity.CertifiedSubject;
+import io.swarmdns.peer.identity.IdentityDirectory;
 import io.swarmdns.system.pki.Pkcs10Request;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.cluster.backup.BackupSigners;
-import io.swarmdns.gossip.identity.ClusterCa;
-import io.swarmdns.gossip.identity.IdentityDirectory;
-import io.swarmdns.gossip.identity.IssuerKey;
+import io.swarmdns.peer.identity.ClusterCa;
+import io.swarmdns.peer.identity.IdentityDirectory;
+import io.swarmdns.peer.identity.IssuerKey;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package io.swarmdns.server.it;
 
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
-import io.swarmdns.gossip.channel.LocalControlServer;
+import io.swarmdns.peer.channel.LocalControlServer;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.GroupInfo;
 import io.swarmdns.proto.ListGroupsRequest;

@@ -2,7 +2,7 @@ package io.swarmdns.server.it;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.gossip.channel.LocalControlServer;
+import io.swarmdns.peer.channel.LocalControlServer;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.NodeStatus.Vote;
 import io.swarmdns.proto.StatusRequest;

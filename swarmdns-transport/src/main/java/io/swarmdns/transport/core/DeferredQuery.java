@@ -1,8 +1,8 @@
 package io.swarmdns.transport.core;
 
 import io.netty.buffer.Unpooled;
-import io.swarmdns.gossip.relay.RelayReply;
 import io.swarmdns.proto.RateAccount;
+import io.swarmdns.routing.relay.RelayReply;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
 import io.swarmdns.zone.answer.Batch;
 import io.swarmdns.zone.memory.Memory;

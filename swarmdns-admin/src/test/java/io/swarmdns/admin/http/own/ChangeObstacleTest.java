@@ -3,12 +3,12 @@ package io.swarmdns.admin.http.own;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.NodeStatus;
 import io.swarmdns.proto.NodeStatus.Liveness;
 import io.swarmdns.proto.NodeStatus.Vote;
 import io.swarmdns.proto.SwarmStatus;
+import io.swarmdns.raft.log.LogHealth;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

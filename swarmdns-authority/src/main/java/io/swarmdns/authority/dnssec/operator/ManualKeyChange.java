@@ -19,7 +19,7 @@ import io.swarmdns.authority.dnssec.keys.HsmZoneKeys;
 import io.swarmdns.authority.dnssec.keys.ZoneKeys;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.GroupContext;
-import io.swarmdns.gossip.channel.GrpcError;
+import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.proto.KeyChange;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.settings.FeatureLevel;
-import io.swarmdns.gossip.identity.ClusterCa;
-import io.swarmdns.gossip.identity.IssuerKey;
+import io.swarmdns.peer.identity.ClusterCa;
+import io.swarmdns.peer.identity.IssuerKey;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningAlgorithm;
 import java.security.SecureRandom;

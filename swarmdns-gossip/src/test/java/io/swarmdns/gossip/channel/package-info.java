@@ -1,4 +1,0 @@
-@NullMarked
-package io.swarmdns.gossip.channel;
-
-import org.jspecify.annotations.NullMarked;

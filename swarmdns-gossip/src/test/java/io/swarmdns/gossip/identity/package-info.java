@@ -1,4 +1,0 @@
-@NullMarked
-package io.swarmdns.gossip.identity;
-
-import org.jspecify.annotations.NullMarked;

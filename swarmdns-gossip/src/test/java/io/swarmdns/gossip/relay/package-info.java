@@ -1,4 +1,0 @@
-@NullMarked
-package io.swarmdns.gossip.relay;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.swarmdns.gossip.route;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,126 @@
+package io.swarmdns.peer.identity;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.EnumSet;
+import java.util.Set;
+
+/// Reads and writes files with owner-only permissions. Files are replaced atomically, and are
+/// synced to disk before a method returns.
+public final class PrivateFiles {
+  private static final int SIZE_MAX_BYTES = 64 * 1024;
+  private static final Set<PosixFilePermission> OWNER_FILE =
+      PosixFilePermissions.fromString("rw-------");
+  private static final Set<PosixFilePermission> OWNER_DIRECTORY =
+      PosixFilePermissions.fromString("rwx------");
+  private static final FileAttribute<Set<PosixFilePermission>> FILE =
+      PosixFilePermissions.asFileAttribute(OWNER_FILE);
+  private static final Set<PosixFilePermission> OTHERS =
+      EnumSet.complementOf(EnumSet.copyOf(OWNER_DIRECTORY));
+
+  private PrivateFiles() {}
+
+  /// Creates an owner-only directory, or restricts an existing directory to its owner.
+  public static void makeDirectory(Path directory) throws IOException {
+    Files.createDirectories(directory, PosixFilePermissions.asFileAttribute(OWNER_DIRECTORY));
+    Files.setPosixFilePermissions(directory, OWNER_DIRECTORY);
+  }
+
+  /// Replaces a file atomically: writes and syncs a temporary file, renames it, and syncs the
+  /// directory. Synchronized because concurrent writers of one file would share the temporary file.
+  public static synchronized void write(Path file, String text) throws IOException {
+    Path temporary = file.resolveSibling(file.getFileName() + ".new");
+    Files.deleteIfExists(temporary);
+    writeNew(temporary, text);
+    Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+    syncDirectory(file);
+  }
+
+  /// Creates a new file.
+  ///
+  /// @throws FileAlreadyExistsException if the file exists; it is never overwritten
+  public static void create(Path file, String text) throws IOException {
+    writeNew(file, text);
+    syncDirectory(file);
+  }
+
+  private static void writeNew(Path file, String text) throws IOException {
+    Set<StandardOpenOption> options =
+        Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+    try (FileChannel channel = FileChannel.open(file, options, FILE)) {
+      ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII));
+      while (bytes.hasRemaining()) {
+        channel.write(bytes);
+      }
+      channel.force(true);
+    }
+  }
+
+  private static void syncDirectory(Path file) throws IOException {
+    Path parent = file.toAbsolutePath().getParent();
+    if (parent == null) {
+      return;
+    }
+    try (FileChannel channel = FileChannel.open(parent, StandardOpenOption.READ)) {
+      channel.force(true);
+    }
+  }
+
+  /// Reads a file that contains a secret.
+  ///
+  /// @throws IdentityException if the file is missing, too large, not a regular file, or accessible
+  ///   to other users
+  public static String readSecret(Path file) throws IOException {
+    Set<PosixFilePermission> permissions;
+    try {
+      permissions = EnumSet.copyOf(Files.getPosixFilePermissions(file));
+    } catch (NoSuchFileException e) {
+      throw missing(file, e);
+    }
+    permissions.retainAll(OTHERS);
+    if (!permissions.isEmpty()) {
+      throw new IdentityException(
+          file
+              + " is accessible to users other than its owner, so its key may be"
+              + " compromised. If the key is still safe, run: chmod 600 "
+              + file);
+    }
+    return read(file);
+  }
+
+  /// Reads a file without checking its permissions.
+  public static String read(Path file) throws IOException {
+    try {
+      if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) && Files.exists(file)) {
+        throw new IdentityException(
+            file
+                + " is not a regular file: replace it with the actual"
+                + " file (symbolic links are not accepted)");
+      }
+      if (Files.size(file) > SIZE_MAX_BYTES) {
+        throw new IdentityException(
+            file + " is larger than " + SIZE_MAX_BYTES + " bytes: check that it is the right file");
+      }
+      return Files.readString(file, StandardCharsets.ISO_8859_1);
+    } catch (NoSuchFileException e) {
+      throw missing(file, e);
+    }
+  }
+
+  private static IdentityException missing(Path file, NoSuchFileException cause) {
+    return new IdentityException(
+        file + " is missing: restore it from a backup, or join the cluster again", cause);
+  }
+}

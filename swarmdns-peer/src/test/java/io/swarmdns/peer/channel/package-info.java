@@ -1,0 +1,4 @@
+@NullMarked
+package io.swarmdns.peer.channel;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.swarmdns.peer.identity;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,144 @@
+package io.swarmdns.raft.ratis;
+
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.ElectionTimer;
+import org.apache.ratis.server.impl.ListenerTimer;
+import org.apache.ratis.server.impl.UnpromotedVotes;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.jspecify.annotations.Nullable;
+
+/// Intercepts this node's incoming and outgoing vote requests, to handle cases that Ratis does not.
+/// Persists each vote in the [HardState], and restricts voting if the disk has lost log entries
+/// ([LostLogTail]). Thread-safe.
+final class ElectionGuard {
+  private final LostLogTail lostTail;
+  private final HardStateFile hardState;
+  private final BooleanSupplier isWithdrawn;
+  private final Supplier<RaftServer.@Nullable Division> division;
+
+  /// Passes a RequestVote RPC to its recipient and returns the response.
+  @FunctionalInterface
+  interface VoteRpc {
+    RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException;
+  }
+
+  /// @param isWithdrawn see [WriteMonitor#isWithdrawn]
+  /// @param division supplies this log's Raft group in the Ratis server, or null until the group
+  ///   has been created
+  ElectionGuard(
+      LostLogTail lostTail,
+      HardStateFile hardState,
+      BooleanSupplier isWithdrawn,
+      Supplier<RaftServer.@Nullable Division> division) {
+    this.lostTail = lostTail;
+    this.hardState = hardState;
+    this.isWithdrawn = isWithdrawn;
+    this.division = division;
+  }
+
+  /// Responds to another node's vote request. A granted vote is persisted first.
+  RequestVoteReplyProto vote(RequestVoteRequestProto request, VoteRpc ratis) throws IOException {
+    requireParticipation();
+    var own = answer(request);
+    var reply = own.isPresent() ? own.get() : ratis.requestVote(request);
+    if (reply.getServerReply().getSuccess()) {
+      hardState.persistVote();
+    }
+    return reply;
+  }
+
+  private void requireParticipation() throws IOException {
+    if (isWithdrawn.getAsBoolean()) {
+      throw new IOException("this node takes no part in the election, because its disk is slow");
+    }
+  }
+
+  /// Responds to a request that Ratis would handle incorrectly, and otherwise returns empty.
+  private Optional<RequestVoteReplyProto> answer(RequestVoteRequestProto request)
+      throws IOException {
+    var current = division.get();
+    if (current == null) {
+      if (lostTail.exists()) {
+        throw new IOException("this node is starting");
+      }
+      return Optional.empty();
+    }
+    var refusal = lostTail.refusal(request, lastEntry(current), current.getInfo().getCurrentTerm());
+    return refusal.isPresent() ? refusal : UnpromotedVotes.answer(current, request);
+  }
+
+  private static TermIndex lastEntry(RaftServer.Division current) {
+    var last = current.getRaftLog().getLastEntryTermIndex();
+    var snapshot = current.getStateMachine().getLatestSnapshot();
+    return last != null
+        ? last
+        : snapshot != null ? snapshot.getTermIndex() : TermIndex.INITIAL_VALUE;
+  }
+
+  /// Called before Ratis receives a configuration entry, which may promote this node to a voter.
+  void beforeConfiguration() {
+    var current = division.get();
+    if (current != null) {
+      ListenerTimer.end(current);
+    }
+  }
+
+  /// Called when a leader's stream of AppendEntries requests breaks.
+  void leaderDisconnected() {
+    var current = division.get();
+    if (current != null) {
+      ElectionTimer.startExactTimeout(current);
+    }
+  }
+
+  /// Sends this node's vote request.
+  RequestVoteReplyProto requestVote(RequestVoteRequestProto request, VoteRpc rpc)
+      throws IOException {
+    requireParticipation();
+    if (!request.getPreVote()) {
+      hardState.persistVote(); // A candidate votes for itself.
+    }
+    return lostTail.requestVote(request, rpc, this::otherVoters);
+  }
+
+  /// Returns whether this leader's log has stopped growing at the given index during a leadership
+  /// transfer. Ratis appends a metadata entry after each commit. A successor that starts its
+  /// election without that entry loses, because its log is shorter.
+  boolean isLogComplete(long lastIndex) throws IOException {
+    var log = Objects.requireNonNull(division.get()).getRaftLog();
+    long recordedCommit = RaftLog.INVALID_LOG_INDEX;
+    var entry = log.get(lastIndex);
+    while (entry != null && entry.hasMetadataEntry()) {
+      recordedCommit = Math.max(recordedCommit, entry.getMetadataEntry().getCommitIndex());
+      entry = log.get(entry.getIndex() - 1);
+    }
+    return log.getNextIndex() == lastIndex + 1
+        && (entry == null || entry.getIndex() <= recordedCommit);
+  }
+
+  /// Returns all voters except this node. During a membership change, the result includes the
+  /// voters of both the old and the new configuration.
+  private Set<RaftPeerId> otherVoters() {
+    var others = new HashSet<RaftPeerId>();
+    var current = division.get();
+    if (current != null) {
+      var members = current.getRaftConf();
+      members.getCurrentPeers(RaftPeerRole.FOLLOWER).forEach(peer -> others.add(peer.getId()));
+      members.getPreviousPeers(RaftPeerRole.FOLLOWER).forEach(peer -> others.add(peer.getId()));
+      others.remove(current.getId());
+    }
+    return others;
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.swarmdns.routing.pheromone;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.swarmdns.routing.relay;
+
+import org.jspecify.annotations.NullMarked;
