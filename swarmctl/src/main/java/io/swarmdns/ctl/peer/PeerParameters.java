@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.peer;
 
-import io.swarmdns.ctl.config.AddressSet;
+import io.swarmdns.ctl.migrate.AddressSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

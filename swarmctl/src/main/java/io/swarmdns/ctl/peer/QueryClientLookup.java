@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.peer;
 
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.config.Requesters;
 import io.swarmdns.ctl.connect.ZoneListPager;
+import io.swarmdns.ctl.migrate.Requesters;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.CatalogInfo;
 import io.swarmdns.proto.Grant;

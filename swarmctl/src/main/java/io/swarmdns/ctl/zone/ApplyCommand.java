@@ -1,5 +1,6 @@
 package io.swarmdns.ctl.zone;
 
+import io.swarmdns.ctl.apply.SettingsPlan;
 import io.swarmdns.ctl.bulk.BatchRunner;
 import io.swarmdns.ctl.bulk.BulkReport;
 import io.swarmdns.ctl.command.CommandSession;
@@ -17,7 +18,6 @@ import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.ctl.output.Printable;
-import io.swarmdns.ctl.settings.SettingsPlan;
 import io.swarmdns.ctl.yaml.YamlWriter;
 import io.swarmdns.ctl.zone.ZoneFileArguments.Selection;
 import io.swarmdns.proto.ApplySettingsRequest;

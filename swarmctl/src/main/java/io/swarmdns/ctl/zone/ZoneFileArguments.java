@@ -3,12 +3,12 @@ package io.swarmdns.ctl.zone;
 import static java.util.stream.Collectors.toSet;
 
 import io.swarmdns.convert.ImportSource;
+import io.swarmdns.ctl.apply.SettingsFiles;
 import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.convert.ZoneFileConverter;
 import io.swarmdns.ctl.convert.ZoneFileConverter.ZoneFile;
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.settings.SettingsFiles;
 import io.swarmdns.ctl.steer.SteeringFiles;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.zone.text.TextFormat;

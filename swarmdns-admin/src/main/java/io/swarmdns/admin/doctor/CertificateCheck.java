@@ -1,6 +1,6 @@
 package io.swarmdns.admin.doctor;
 
-import io.swarmdns.admin.certificate.CertificateSetting;
+import io.swarmdns.admin.acme.CertificateSetting;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.DoctorCheck;
 import io.swarmdns.proto.NodeExamination;

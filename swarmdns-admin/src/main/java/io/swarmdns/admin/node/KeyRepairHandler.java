@@ -1,7 +1,7 @@
 package io.swarmdns.admin.node;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.admin.certificate.CertificateKeys;
+import io.swarmdns.admin.acme.CertificateKeys;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;

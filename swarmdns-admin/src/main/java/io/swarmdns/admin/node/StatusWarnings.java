@@ -1,6 +1,6 @@
 package io.swarmdns.admin.node;
 
-import io.swarmdns.admin.certificate.CertificateSetting;
+import io.swarmdns.admin.acme.CertificateSetting;
 import io.swarmdns.admin.dnssec.HsmReport;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.steer.SteeringWarnings;

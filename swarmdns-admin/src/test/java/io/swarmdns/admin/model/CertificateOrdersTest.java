@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.admin.TestNode;
-import io.swarmdns.admin.certificate.CertificateJob;
-import io.swarmdns.admin.certificate.CertificateSetting;
+import io.swarmdns.admin.acme.CertificateJob;
+import io.swarmdns.admin.acme.CertificateSetting;
 import io.swarmdns.admin.model.ScriptedCa.Fault;
 import io.swarmdns.authority.state.SizeThresholds;
 import io.swarmdns.peer.identity.ClusterCa;

@@ -1,7 +1,7 @@
 package io.swarmdns.server.daemon;
 
 import io.swarmdns.admin.AdminService;
-import io.swarmdns.admin.certificate.CertificateJob;
+import io.swarmdns.admin.acme.CertificateJob;
 import io.swarmdns.admin.node.ScaleDownJob;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.AdminContext.IssuerStore;

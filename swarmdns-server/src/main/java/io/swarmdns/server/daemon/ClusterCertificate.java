@@ -1,8 +1,8 @@
 package io.swarmdns.server.daemon;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.admin.certificate.CertificateKeys;
-import io.swarmdns.admin.certificate.CertificateSetting;
+import io.swarmdns.admin.acme.CertificateKeys;
+import io.swarmdns.admin.acme.CertificateSetting;
 import io.swarmdns.authority.dnssec.ZoneKeyGenerator;
 import io.swarmdns.proto.ManagedCertificate;
 import io.swarmdns.system.ExceptionText;

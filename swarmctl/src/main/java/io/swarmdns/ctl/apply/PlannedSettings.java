@@ -1,0 +1,98 @@
+package io.swarmdns.ctl.apply;
+
+import io.swarmdns.ctl.typed.ZoneOrigins;
+import io.swarmdns.proto.ApplySettingsRequest;
+import io.swarmdns.proto.Declarations;
+import io.swarmdns.proto.DeclaredZone;
+import io.swarmdns.proto.IgnoredRecords;
+import io.swarmdns.proto.ImportHeader;
+import io.swarmdns.proto.PlannedGuards;
+import io.swarmdns.zone.text.OwnerText;
+import io.swarmdns.zone.text.TextRefused;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Describes the declared settings in the header of an import, so that its preview judges the state
+/// in which it will run.
+public final class PlannedSettings {
+  private final Declarations all;
+  private final boolean prunesZones;
+  private final Map<String, DeclaredZone> zones = new HashMap<>();
+  private final Map<String, List<String>> steeringRecords = new HashMap<>();
+
+  PlannedSettings(ApplySettingsRequest request, Set<String> zoneFiles) {
+    all = request.getSettings();
+    prunesZones =
+        request.getPruneList().contains("zones")
+            || (request.getPruneScope() && all.getManagesCount() > 0);
+    zoneFiles.forEach(zone -> zones.put(canonical(zone), DeclaredZone.getDefaultInstance()));
+    all.getZonesList().forEach(zone -> zones.put(canonical(zone.getName()), zone));
+    all.getPoolsList()
+        .forEach(each -> addRecord(each.getPool().getZone(), "POOL " + each.getPool().getName()));
+    all.getPoliciesList()
+        .forEach(
+            each -> addRecord(each.getPolicy().getZone(), "STEER " + each.getPolicy().getName()));
+  }
+
+  /// The node reports an invalid name, with its position.
+  private static String canonical(String zone) {
+    try {
+      return zone.isEmpty() ? "" : OwnerText.zone(zone).toString();
+    } catch (TextRefused _) {
+      return zone;
+    }
+  }
+
+  private void addRecord(String zone, String record) {
+    steeringRecords.computeIfAbsent(canonical(zone), _ -> new ArrayList<>()).add(record);
+  }
+
+  private DeclaredZone declared(String zone) {
+    return zones.getOrDefault(zone, DeclaredZone.getDefaultInstance());
+  }
+
+  public void addTo(ImportHeader.Builder header) {
+    var zone = canonical(header.getOrigin());
+    var origin = ZoneOrigins.origin(zone);
+    var view = ZoneOrigins.view(zone);
+    var declared = declared(zone);
+    header.setOmitsUpdates(true).setPlannedGuards(guards(origin, view));
+    if (declared.hasPrivate()) {
+      header.setPlannedPrivate(declared.getPrivate()).setPrivate(declared.getPrivate());
+    }
+    if (prunesZones || declared.getIgnoreCount() > 0) {
+      header.setIgnore(IgnoredRecords.newBuilder().addAllPatterns(declared.getIgnoreList()));
+    }
+    for (var owner : view.isEmpty() ? List.of("", zone) : List.of("", zone, origin)) {
+      header.addAllPlannedSteering(steeringRecords.getOrDefault(owner, List.of()));
+    }
+    if (!view.isEmpty()) {
+      header
+          .setPlannedView(
+              all.getViewsList().stream().anyMatch(each -> each.getName().equalsIgnoreCase(view)))
+          .setPlannedBase(header.getPlannedBase() || declared(origin).hasPrimaries());
+    }
+  }
+
+  /// Includes the zones above, because the guards of its parent judge a new zone.
+  private PlannedGuards.Builder guards(String origin, String view) {
+    var guards = PlannedGuards.newBuilder().setPrune(prunesZones);
+    if (all.getZoneDefaults().hasProtect()) {
+      guards.setProtectByDefault(all.getZoneDefaults().getProtect());
+    }
+    for (var name = origin;
+        !name.isEmpty();
+        name = name.contains(".") ? name.substring(name.indexOf('.') + 1) : "") {
+      for (var id :
+          view.isEmpty() ? List.of(name) : List.of(name, ZoneOrigins.inView(name, view))) {
+        if (zones.containsKey(id)) {
+          guards.addZonesBuilder().setName(id).setProtection(declared(id).getProtection());
+        }
+      }
+    }
+    return guards;
+  }
+}

@@ -1,5 +1,0 @@
-/// Reads BIND's `named.conf`. Start with [BindConfigReader].
-@NullMarked
-package io.swarmdns.ctl.config.bind;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Reads Knot DNS's `knot.conf`. Start with [KnotConfigReader].
-@NullMarked
-package io.swarmdns.ctl.config.knot;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-/// Reads PowerDNS's `pdns.conf` together with the output of `pdnsutil`. Start with
-/// [PdnsConfigReader].
-@NullMarked
-package io.swarmdns.ctl.config.pdns;
-
-import org.jspecify.annotations.NullMarked;

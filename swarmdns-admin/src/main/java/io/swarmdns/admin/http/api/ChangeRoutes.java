@@ -1,0 +1,250 @@
+package io.swarmdns.admin.http.api;
+
+import static io.swarmdns.admin.http.Route.RequiredScope.ZONES;
+
+import io.grpc.StatusRuntimeException;
+import io.swarmdns.admin.http.ApiCall;
+import io.swarmdns.admin.http.ApiEditSubmitter;
+import io.swarmdns.admin.http.ApiException;
+import io.swarmdns.admin.http.ApiNames;
+import io.swarmdns.admin.http.Route;
+import io.swarmdns.admin.rpc.Diagnostics;
+import io.swarmdns.admin.zone.ChangesetExpansion;
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.state.ChangeSources;
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.proto.ChangeResult;
+import io.swarmdns.proto.Changeset;
+import io.swarmdns.proto.DiffRequest;
+import io.swarmdns.proto.Done;
+import io.swarmdns.proto.EditRequest;
+import io.swarmdns.proto.HistoryEntry;
+import io.swarmdns.proto.HistoryRecord.Source;
+import io.swarmdns.proto.HistoryRequest;
+import io.swarmdns.proto.ImportHeader;
+import io.swarmdns.proto.ReadZoneRequest;
+import io.swarmdns.proto.ZoneEdit;
+import io.swarmdns.proto.ZoneFields;
+import io.swarmdns.proto.ZonePlan;
+import io.swarmdns.proto.ZoneRequest;
+import io.swarmdns.zone.name.ZoneId;
+import java.io.IOException;
+import java.util.LinkedHashSet;
+import java.util.List;
+
+/// Routes for the zone changes that `swarmctl` also offers: changesets, undo, import, copy and
+/// release. Each change can be previewed with `dry_run`.
+public final class ChangeRoutes {
+
+  private ChangeRoutes() {}
+
+  public static List<Route> routes() {
+    return List.of(
+        Route.of(
+                "POST changesets?dry_run&override",
+                ZONES,
+                "Changes one or more zones atomically, with optional preconditions",
+                ChangeRoutes::changeset)
+            .withRequestType(Changeset.getDescriptor())
+            .withReplyType(ChangeResult.getDescriptor()),
+        Route.of(
+                "POST zones/{zone}/undo?serial&dry_run&override",
+                ZONES,
+                "Undoes the change that produced the given serial, or the latest change",
+                ChangeRoutes::undo)
+            .withReplyType(ChangeResult.getDescriptor()),
+        Route.of(
+                "PUT zones/{zone}/import?dry_run&expected_serial&must_be_new&comment&merge&private&override",
+                ZONES,
+                "Creates or replaces a zone from the zone file in the request body;"
+                    + " with 'merge', replaces only the RRsets in the file",
+                call -> new ImportAction(call, overrides(call)).run())
+            .withRequest(Route.Body.untyped("text/plain"))
+            .withReplyType(ChangeResult.getDescriptor()),
+        Route.of(
+                "POST zones/{zone}/copy?to&private&group&comment&dry_run 201",
+                ZONES,
+                "Creates the zone 'to' with the records of this zone",
+                ChangeRoutes::copy)
+            .withReplyType(ChangeResult.getDescriptor()),
+        Route.of(
+                "POST zones/{zone}/fields?expected_serial&comment&dry_run&override",
+                ZONES,
+                "Sets all TTLs, the negative TTL or the contact of a zone",
+                ChangeRoutes::setFields)
+            .withRequestType(ZoneFields.getDescriptor())
+            .withReplyType(ChangeResult.getDescriptor()),
+        Route.of(
+                "POST zones/{zone}/release?dry_run",
+                ZONES,
+                "Detaches a zone from its primary servers or its file",
+                ChangeRoutes::release)
+            .withRequestType(ZoneRequest.getDescriptor())
+            .withReplyType(Done.getDescriptor()),
+        Route.of(
+                "GET zones/{zone}/diff?from_serial&to_serial",
+                ZONES,
+                "Returns the differences between two serials of a zone",
+                ChangeRoutes::diff)
+            .withReply(Route.Body.listOf(ZonePlan.getDescriptor())));
+  }
+
+  private static void changeset(ApiCall call) throws IOException, InterruptedException {
+    var changeset = Changeset.newBuilder();
+    AdminRoutes.read(call.readJson().object(), changeset);
+    if (changeset.getZonesList().stream().anyMatch(zone -> zone.hasRemove() && !zone.getRemove())) {
+      throw ApiException.invalid("'remove' must be true or absent");
+    }
+    for (var edit : changeset.getZonesList()) {
+      var zone = ApiNames.zone(edit.getOrigin());
+      call.requireZone(zone);
+      if (edit.getCreate().hasSkeleton() && !edit.getCreate().getText().isEmpty()) {
+        throw ApiException.invalid("specify either 'text' or 'skeleton'");
+      }
+      if (edit.hasOverlay()) {
+        call.requireZone(ZoneId.of(zone.origin())); // The overlay reveals the records of its base.
+      }
+      edit.getOperations().getOperationsList().stream()
+          .flatMap(operation -> operation.getPtrSources().getZonesList().stream())
+          .forEach(source -> call.requireZone(ApiNames.zone(source)));
+    }
+    changeset
+        .getPreconditionsList()
+        .forEach(condition -> call.requireZone(ApiNames.zone(condition.getOrigin())));
+    // The holder of the zone may run an earlier release.
+    var request = EditRequest.newBuilder().setChangeset(changeset).build();
+    commitOrPlan(call, ChangesetExpansion.of(request, call.settings()).getChangeset().toBuilder());
+  }
+
+  private static void undo(ApiCall call) throws IOException {
+    long serial = call.number("serial", -1);
+    int undone = serial < 0 ? lastUserSerial(call) : (int) serial;
+    var changeset = ApiEditSubmitter.changeset(call.zone(), ZoneEdit.newBuilder().setUndo(undone));
+    commitOrPlan(call, changeset.setComment("undoes " + Integer.toUnsignedString(undone)));
+  }
+
+  /// Returns the serial of the latest change that was neither automatic nor made by the signer.
+  private static int lastUserSerial(ApiCall call) {
+    var origin = call.zone().toString();
+    var read = ReadZoneRequest.newBuilder().setOrigin(origin).setLimit(0).setCurrent(true);
+    var zone = call.admin().readZone(read.build()).next().getZone();
+    var history = HistoryRequest.newBuilder().setOrigin(origin).setPageSize(1_000);
+    return call.admin().getHistory(history.build()).getEntriesList().stream()
+        .filter(entry ->
+            !entry.getAutomatic()
+                && !ChangeSources.isChallenge(entry.getAuthor(), entry.getComment())
+                && ChangeSources.of(entry.getSource(), entry.getAuthor(), entry.getComment())
+                    != Source.SIGNER)
+        .map(HistoryEntry::getSerial)
+        .findFirst()
+        .orElse(zone.getSerial());
+  }
+
+  private static void commitOrPlan(ApiCall call, Changeset.Builder changeset) throws IOException {
+    call.requireKnownParameters();
+    changeset.addAllOverride(overrides(call));
+    var edits = call.edits();
+    call.reply(
+        call.isDryRun()
+            ? ApiEditSubmitter.plans(edits.plan(changeset))
+            : withRecordWarnings(call, changeset, edits.commit(changeset)));
+  }
+
+  /// Adds the warnings of the change's diff, as swarmctl does.
+  static ChangeResult withRecordWarnings(
+      ApiCall call, Changeset.Builder changeset, ChangeResult result) {
+    // A new or replaced zone has no difference. Otherwise, a refusal means that the holder lags
+    // behind.
+    boolean hasDifference = changeset.getZonesList().stream().allMatch(ZoneEdit::hasOperations);
+    var warnings = new LinkedHashSet<>(result.getWarningsList());
+    for (var zone : result.getCommitted().getZonesList()) {
+      if (!zone.getRemoved()) {
+        var request =
+            DiffRequest.newBuilder()
+                .setOrigin(zone.getOrigin())
+                .setToSerial(zone.getSerial())
+                .build();
+        try {
+          call.admin()
+              .getDiff(request)
+              .forEachRemaining(piece -> {
+                if (piece.hasRefused() && hasDifference) {
+                  throw SettingsWriter.failure(piece.getRefused());
+                }
+                warnings.addAll(piece.getSummary().getWarningsList());
+              });
+        } catch (StatusRuntimeException e) {
+          warnings.add(
+              Diagnostics.remark(
+                  "not-checked",
+                  "the change is committed, but was not checked for mistakes: "
+                      + e.getStatus().getDescription()));
+          break;
+        }
+      }
+    }
+    return result.toBuilder().clearWarnings().addAllWarnings(warnings).build();
+  }
+
+  private static void copy(ApiCall call) throws IOException, InterruptedException {
+    if (call.parameter("to").isEmpty()) {
+      throw ApiException.invalid("parameter 'to' is required; give the name of the new zone");
+    }
+    var typed = ApiNames.zone(call.parameter("to"));
+    var target = typed.isInDefaultView() ? call.zone().withOrigin(typed.origin()) : typed;
+    call.requireZone(target);
+    var header =
+        new ImportAction(call, List.of())
+            .header()
+            .setOrigin(target.toString())
+            .setCopyOf(call.zone().toString())
+            .setMustBeNew(true);
+    if (!call.parameter("group").isEmpty()) {
+      header.setGroup((int) call.number("group", 0));
+    }
+    generate(call, header);
+  }
+
+  private static void setFields(ApiCall call) throws IOException, InterruptedException {
+    var header = new ImportAction(call, overrides(call)).header();
+    AdminRoutes.read(call.readJson().object(), header.getFieldsBuilder());
+    generate(call, header);
+  }
+
+  private static void generate(ApiCall call, ImportHeader.Builder header)
+      throws IOException, InterruptedException {
+    call.requireKnownParameters();
+    SettingsWriter.requireLevel(call.settings(), FeatureLevel.REWRITTEN_EXPORTS);
+    ApiEditSubmitter.ChunkSource noText = () -> new byte[0];
+    call.reply(
+        call.isDryRun()
+            ? ApiEditSubmitter.plans(call.edits().planImport(header, noText))
+            : call.edits().importZone(header, noText));
+  }
+
+  private static void release(ApiCall call) throws IOException, InterruptedException {
+    call.requireKnownParameters();
+    if (call.exchange().contentLength() != 0) {
+      AdminRoutes.read(call.readJson().object(), ZoneRequest.newBuilder());
+    }
+    call.reply(
+        call.isDryRun()
+            ? call.admin().planRelease(call.zoneRequest())
+            : call.admin().releaseZone(call.zoneRequest()));
+  }
+
+  static List<String> overrides(ApiCall call) {
+    var names = call.parameter("override");
+    return names.isEmpty() ? List.of() : List.of(names.split(",", -1));
+  }
+
+  private static void diff(ApiCall call) throws IOException {
+    call.requireKnownParameters();
+    var request =
+        DiffRequest.newBuilder()
+            .setOrigin(call.zone().toString())
+            .setFromSerial((int) call.number("from_serial", 0))
+            .setToSerial((int) call.number("to_serial", 0));
+    call.reply(ApiEditSubmitter.plans(call.admin().getDiff(request.build())));
+  }
+}
