@@ -95,10 +95,7 @@ final class SocketProber implements Prober {
         loop.register(channel)
             .addListener(registered -> {
               if (registered.isSuccess()) {
-                var _ =
-                    result.whenComplete((_, _) -> {
-                      var _ = channel.close();
-                    });
+                var _ = result.whenComplete((_, _) -> closeAfterRead(channel));
                 connect(
                     channel,
                     address,
@@ -109,6 +106,16 @@ final class SocketProber implements Prober {
               }
             });
     return result;
+  }
+
+  /// Closes the channel in a later task, because a probe usually ends inside `channelRead`. After
+  /// that callback, `EpollDatagramChannel` (Netty 4.2.22) reads again without checking that it is
+  /// still open. If another thread has reused the descriptor, this read takes that thread's data,
+  /// or blocks the event loop.
+  private void closeAfterRead(Channel channel) {
+    loop.execute(() -> {
+      var _ = channel.close();
+    });
   }
 
   private static Channel open(Protocol protocol) {

@@ -5,9 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.SingleThreadIoEventLoop;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.unix.Socket;
+import io.netty.channel.unix.UnixChannel;
 import io.netty.handler.ssl.OpenSsl;
 import io.swarmdns.system.pki.PemBlocks;
 import io.swarmdns.system.pki.TrustStore;
@@ -31,6 +38,7 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -42,6 +50,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.ExtendedSSLSession;
@@ -62,12 +71,13 @@ class SocketProberTest {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
   private static final String HOST = "www.example.org";
   private static final String OK = "HTTP/1.1 200 OK\r\n";
+  private static final byte FIRST_DATAGRAM = 1;
+  private static final byte SECOND_DATAGRAM = 2;
 
   private static ServerKey key;
   private static TrustStore trust;
 
-  private final EventLoopGroup group =
-      new MultiThreadIoEventLoopGroup(1, SocketProber.ioHandlers());
+  private EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, SocketProber.ioHandlers());
 
   /// The SNI, if any, and the request lines that the server received.
   private final AtomicReference<List<String>> received = new AtomicReference<>(List.of());
@@ -324,6 +334,59 @@ class SocketProberTest {
       }
       return result.join();
     }
+  }
+
+  @Test
+  void aFinishedProbeDoesNotReadFromTheSocketThatReusesItsDescriptor() throws Exception {
+    assumeTrue(Epoll.isAvailable(), "only Netty's epoll channels expose their descriptors");
+    var successor = new CompletableFuture<Socket>();
+    var _ = group.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+    group =
+        new SingleThreadIoEventLoop(
+            null, Executors.defaultThreadFactory(), SocketProber.ioHandlers()) {
+          @Override
+          public ChannelFuture register(Channel channel) {
+            int descriptor = ((UnixChannel) channel).fd().intValue();
+            var _ =
+                channel
+                    .closeFuture()
+                    .addListener(_ -> successor.complete(reuseDescriptor(descriptor)));
+            return super.register(channel);
+          }
+        };
+    assertPassed(dns(0));
+    var socket = successor.get(Poll.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    try {
+      group.submit(() -> {}).get(); // the loop has finished any read in progress
+      sendToItself(socket, SECOND_DATAGRAM);
+      var oldest = ByteBuffer.allocateDirect(1);
+      Poll.until(() -> socket.recv(oldest, 0, 1) > 0);
+      assertEquals(FIRST_DATAGRAM, oldest.get(0), "the probe consumed another socket's datagram");
+    } finally {
+      socket.close();
+    }
+  }
+
+  /// Opens a UDP socket with the number of a closed descriptor, and queues a datagram on it. The
+  /// kernel assigns the lowest free number, so lower numbers are occupied first.
+  private static Socket reuseDescriptor(int descriptor) throws IOException {
+    var lower = new ArrayList<Socket>();
+    var socket = Socket.newSocketDgram();
+    while (socket.intValue() < descriptor) {
+      lower.add(socket);
+      socket = Socket.newSocketDgram();
+    }
+    for (var each : lower) {
+      each.close();
+    }
+    socket.bind(new InetSocketAddress(LOOPBACK, 0));
+    sendToItself(socket, FIRST_DATAGRAM);
+    return socket;
+  }
+
+  private static void sendToItself(Socket socket, byte content) throws IOException {
+    var datagram = ByteBuffer.allocateDirect(1).put(0, content);
+    assertEquals(1, socket.sendTo(datagram, 0, 1, LOOPBACK, socket.localAddress().getPort()));
   }
 
   @Test
