@@ -10,6 +10,8 @@ import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.SharedTimer;
+import io.swarmdns.system.TaskMonitor;
 import io.swarmdns.system.pki.TrustStore;
 import io.swarmdns.transport.probe.NettyCheckRunner;
 import io.swarmdns.zone.steer.AddressGuard;
@@ -28,14 +30,18 @@ final class CheckRunners {
 
   /// @throws IOException if `health.ca-file` is unusable
   static CheckRunner create(
-      Configuration configuration, PoolHealth node, Consumer<CheckRunner.Report> reports)
+      Configuration configuration,
+      PoolHealth node,
+      Consumer<CheckRunner.Report> reports,
+      SharedTimer timer)
       throws IOException {
     return new NettyCheckRunner(
         guard(configuration, node::cluster),
         trust(configuration),
         node::resolve,
         node::details,
-        reports);
+        reports,
+        timer.watch(new TaskMonitor("health checks")));
   }
 
   static TrustStore trust(Configuration configuration) throws IOException {

@@ -147,7 +147,7 @@ public final class Node implements AutoCloseable {
             dataDirectory.path().resolve(VERDICT_FILE),
             served.steering().health(),
             timer,
-            (node, reports) -> CheckRunners.create(configuration, node, reports));
+            (node, reports) -> CheckRunners.create(configuration, node, reports, timer));
     if (isStandalone) {
       pools.startStandalone(new NodeOptions(configuration).memberName());
     }

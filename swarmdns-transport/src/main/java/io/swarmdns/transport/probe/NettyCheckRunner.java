@@ -1,12 +1,15 @@
 package io.swarmdns.transport.probe;
 
+import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.swarmdns.system.TaskMonitor;
 import io.swarmdns.system.pki.TrustStore;
 import io.swarmdns.zone.steer.AddressGuard;
 import io.swarmdns.zone.steer.CheckRunner;
 import io.swarmdns.zone.steer.TargetCheck;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
@@ -23,6 +26,7 @@ public final class NettyCheckRunner implements CheckRunner {
   public static final String THREAD_NAME = "health-checks";
 
   private static final int LOOKUPS_MAX = 256;
+  private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(1);
 
   private record Started(EventLoopGroup group, CheckSet checks) {}
 
@@ -31,6 +35,7 @@ public final class NettyCheckRunner implements CheckRunner {
   private final HostResolver resolver;
   private final Function<Assignment, TargetCheck> details;
   private final Consumer<Report> reports;
+  private final TaskMonitor monitor;
   private final Semaphore lookups = new Semaphore(LOOKUPS_MAX, true);
   private @Nullable Started started;
   private boolean closed;
@@ -38,17 +43,20 @@ public final class NettyCheckRunner implements CheckRunner {
   /// @param trust the CAs for TLS and HTTPS checks
   /// @param details returns the whole definition of an assigned check
   /// @param reports called on the event loop after every probe; must not block
+  /// @param monitor reports a hung task while the event loop is blocked or has terminated
   public NettyCheckRunner(
       AddressGuard guard,
       TrustStore trust,
       HostResolver resolver,
       Function<Assignment, TargetCheck> details,
-      Consumer<Report> reports) {
+      Consumer<Report> reports,
+      TaskMonitor monitor) {
     this.details = details;
     this.guard = guard;
     this.trust = trust;
     this.resolver = resolver;
     this.reports = reports;
+    this.monitor = monitor;
   }
 
   @Override
@@ -69,10 +77,21 @@ public final class NettyCheckRunner implements CheckRunner {
         new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory(THREAD_NAME, true), SocketProber.ioHandlers());
     var loop = group.next();
+    startHeartbeat(loop);
     var prober = new SocketProber(loop, new CertificateVerifier(trust, InstantSource.system()));
     var context =
         new RunningCheck.Context(loop, prober, guard, resolver, details, this::lookUp, reports);
     return new Started(group, new CheckSet(context));
+  }
+
+  /// The timeouts of the probes run on the event loop, so they cannot detect a stall of the loop.
+  /// Instead, each heartbeat restarts the monitor's time limit, which other threads read.
+  private void startHeartbeat(EventLoop loop) {
+    Runnable heartbeat = () -> monitor.begin("an iteration of the event loop");
+    heartbeat.run();
+    long intervalNanos = HEARTBEAT_INTERVAL.toNanos();
+    var _ =
+        loop.scheduleWithFixedDelay(heartbeat, intervalNanos, intervalNanos, TimeUnit.NANOSECONDS);
   }
 
   private void lookUp(Runnable lookup) {

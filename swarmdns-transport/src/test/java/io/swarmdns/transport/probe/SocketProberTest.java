@@ -16,6 +16,7 @@ import io.netty.channel.epoll.Epoll;
 import io.netty.channel.unix.Socket;
 import io.netty.channel.unix.UnixChannel;
 import io.netty.handler.ssl.OpenSsl;
+import io.swarmdns.system.TaskMonitor;
 import io.swarmdns.system.pki.PemBlocks;
 import io.swarmdns.system.pki.TrustStore;
 import io.swarmdns.testkit.peer.ClosedPort;
@@ -401,7 +402,8 @@ class SocketProberTest {
                 trust,
                 _ -> List.of(LOOPBACK),
                 each -> new TargetCheck(each.check(), each.target(), false, ""),
-                report::complete)) {
+                report::complete,
+                new TaskMonitor("health checks"))) {
       var check =
           HealthCheck.of(Protocol.TCP, server.getLocalPort())
               .withTiming(new HealthCheck.Timing(hour, hour, 1, 1));
