@@ -4,26 +4,30 @@
 # shellcheck source=scripts/lib/test-tools.sh
 . scripts/lib/test-tools.sh
 
-readonly RELEASED=83b17525 # 0.2.0
-readonly WORKTREE=target/released-$RELEASED
 readonly THIS_BUILD=$PWD/target/soak/this
 readonly OTHER_BUILD=$PWD/target/soak/other
 
-release_archive() { find $WORKTREE/swarmdns-dist/target -name 'swarmdns-*.tar.gz' 2> /dev/null; }
+release_archive() { echo "$PWD/target/released-$1.tar.gz"; }
 
-# Builds the last release from the Git history, unless its archive exists.
+# build_release COMMIT: builds the release_archive of a commit from the Git history, unless it exists. Uses the
+# quick build, and calls Maven directly, because the layout of scripts/ differs between releases.
 build_release() {
+  local commit=$1 worktree=target/released-$1 archive
+  archive=$(release_archive "$commit")
   require_build_tools
-  [ -z "$(release_archive)" ] || return 0
-  if ! git cat-file -e "$RELEASED^{commit}" 2> /dev/null; then
-    echo "this clone does not contain commit $RELEASED; run git fetch --unshallow, or pass an archive" >&2
+  [ ! -e "$archive" ] || return 0
+  if ! git cat-file -e "$commit^{commit}" 2> /dev/null; then
+    echo "this clone does not contain commit $commit; run git fetch --unshallow, or pass an archive" >&2
     exit 1
   fi
-  echo "building version 0.2.0 in $WORKTREE ..." >&2
+  echo "building commit $commit in $worktree ..." >&2
+  rm -rf "$worktree"
   git worktree prune
-  rm -rf $WORKTREE
-  git worktree add --detach $WORKTREE $RELEASED > /dev/null
-  (cd $WORKTREE && maven -q -pl swarmdns-dist -am package -Dmaven.test.skip=true)
+  git worktree add --detach "$worktree" "$commit" > /dev/null
+  (cd "$worktree" && maven -q -Dquick -pl swarmdns-dist -am package -Dmaven.test.skip=true)
+  tar -C "$worktree/${DISTRIBUTION%/*}" -czf "$archive.new" "${DISTRIBUTION##*/}"
+  mv "$archive.new" "$archive"
+  git worktree remove --force "$worktree"
 }
 
 unpack_other_build() {
