@@ -12,8 +12,8 @@ import io.swarmdns.admin.rpc.OperationTable;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
 import io.swarmdns.admin.zone.GroupMaintenance;
 import io.swarmdns.admin.zone.ZoneMoveHandler;
-import io.swarmdns.peer.identity.BootstrapPlan;
-import io.swarmdns.peer.identity.EnrolmentHandler;
+import io.swarmdns.peer.enrolment.BootstrapPlan;
+import io.swarmdns.peer.enrolment.EnrolmentHandler;
 import io.swarmdns.proto.ClusterProblem;
 import java.util.List;
 

@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.swarmdns.admin.zone.DiffLines;
+import io.swarmdns.admin.zone.edit.DiffLines;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.state.SpoolFile;
 import io.swarmdns.proto.Changeset;

@@ -7,7 +7,7 @@ import io.swarmdns.admin.rpc.Diagnostics;
 import io.swarmdns.admin.rpc.GrantValidator;
 import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.admin.rpc.ZoneListCheck;
-import io.swarmdns.admin.zone.ViewWarnings;
+import io.swarmdns.admin.zone.edit.ViewWarnings;
 import io.swarmdns.authority.acl.MetadataAcl;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.GrantNumbers;

@@ -6,7 +6,7 @@ import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.backup.keys.Recipient;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.Vault;
-import io.swarmdns.cluster.backup.ReachableVaults;
+import io.swarmdns.cluster.backup.vault.ReachableVaults;
 import io.swarmdns.proto.BackupDrill;
 import io.swarmdns.proto.BackupHistory;
 import io.swarmdns.proto.BackupPoint;

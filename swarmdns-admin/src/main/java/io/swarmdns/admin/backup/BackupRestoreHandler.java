@@ -7,16 +7,16 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
-import io.swarmdns.admin.zone.ExportHandler;
-import io.swarmdns.admin.zone.ZoneContent;
+import io.swarmdns.admin.zone.edit.ZoneContent;
+import io.swarmdns.admin.zone.export.ExportHandler;
 import io.swarmdns.authority.restore.RecoverySerials;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.backup.vault.ObjectName;
-import io.swarmdns.cluster.backup.BackupSigners;
-import io.swarmdns.cluster.backup.DrillProcess;
-import io.swarmdns.cluster.backup.ZoneBackupReader;
+import io.swarmdns.cluster.backup.drill.DrillProcess;
+import io.swarmdns.cluster.backup.keys.BackupSigners;
+import io.swarmdns.cluster.backup.restore.ZoneBackupReader;
 import io.swarmdns.peer.channel.ResponseStream;
 import io.swarmdns.proto.BackupDrill;
 import io.swarmdns.proto.DrillRequest;
@@ -121,7 +121,7 @@ public final class BackupRestoreHandler {
     try {
       var vault = context.vaults().get();
       var drill =
-          new io.swarmdns.cluster.backup.BackupDrill(context.groups(), vault, DRILL_LAG_MAX);
+          new io.swarmdns.cluster.backup.drill.BackupDrill(context.groups(), vault, DRILL_LAG_MAX);
       var cluster = context.clusterSettings();
       var outcome =
           drill

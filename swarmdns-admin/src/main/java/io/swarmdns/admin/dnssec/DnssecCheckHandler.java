@@ -3,7 +3,7 @@ package io.swarmdns.admin.dnssec;
 import com.google.protobuf.ByteString;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.admin.zone.ViewWarnings;
+import io.swarmdns.admin.zone.edit.ViewWarnings;
 import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.proto.CheckSigningRequest;
 import io.swarmdns.proto.SignedZone;

@@ -2,8 +2,8 @@ package io.swarmdns.admin.node;
 
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.cluster.backup.BackupSigners;
 import io.swarmdns.cluster.backup.ForkWarning;
+import io.swarmdns.cluster.backup.keys.BackupSigners;
 import io.swarmdns.proto.BackupDrill;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.StatusWarning;

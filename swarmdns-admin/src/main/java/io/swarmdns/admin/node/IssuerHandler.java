@@ -9,7 +9,7 @@ import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
-import io.swarmdns.cluster.backup.BackupSigners;
+import io.swarmdns.cluster.backup.keys.BackupSigners;
 import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.peer.identity.Certificates;
 import io.swarmdns.peer.identity.CertifiedSubject;

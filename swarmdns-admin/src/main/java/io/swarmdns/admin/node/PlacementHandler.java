@@ -9,7 +9,7 @@ import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.GroupRoster;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.settings.FeatureLevel;
-import io.swarmdns.peer.identity.BootstrapPlan;
+import io.swarmdns.peer.enrolment.BootstrapPlan;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.GroupInfo;
 import io.swarmdns.proto.ListGroupsReply;

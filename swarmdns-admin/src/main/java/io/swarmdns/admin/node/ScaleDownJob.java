@@ -2,8 +2,8 @@ package io.swarmdns.admin.node;
 
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.authority.submit.SettingsWriter;
-import io.swarmdns.peer.identity.BootstrapPeer;
-import io.swarmdns.peer.identity.BootstrapPlan;
+import io.swarmdns.peer.enrolment.BootstrapPeer;
+import io.swarmdns.peer.enrolment.BootstrapPlan;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.TaskMonitor;

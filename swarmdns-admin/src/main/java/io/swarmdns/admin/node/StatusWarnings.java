@@ -4,7 +4,7 @@ import io.swarmdns.admin.acme.CertificateSetting;
 import io.swarmdns.admin.dnssec.HsmReport;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.steer.SteeringWarnings;
-import io.swarmdns.admin.zone.ViewWarnings;
+import io.swarmdns.admin.zone.edit.ViewWarnings;
 import io.swarmdns.authority.catalog.CatalogWarnings;
 import io.swarmdns.authority.dnssec.operator.SigningReport;
 import io.swarmdns.authority.guard.GuardWarnings;

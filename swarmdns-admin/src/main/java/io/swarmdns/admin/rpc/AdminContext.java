@@ -17,7 +17,7 @@ import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.xfrin.ZoneComparer;
-import io.swarmdns.cluster.backup.ReachableVaults;
+import io.swarmdns.cluster.backup.vault.ReachableVaults;
 import io.swarmdns.cluster.stats.StatisticsPeers;
 import io.swarmdns.peer.identity.ClockSkew;
 import io.swarmdns.peer.identity.ClusterCa;

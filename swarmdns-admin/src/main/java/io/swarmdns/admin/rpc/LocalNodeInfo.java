@@ -1,7 +1,7 @@
 package io.swarmdns.admin.rpc;
 
 import io.swarmdns.cluster.stats.NodeStatistics;
-import io.swarmdns.peer.identity.BootstrapPlan;
+import io.swarmdns.peer.enrolment.BootstrapPlan;
 import io.swarmdns.proto.SignerKeys;
 import java.util.Map;
 import java.util.Optional;

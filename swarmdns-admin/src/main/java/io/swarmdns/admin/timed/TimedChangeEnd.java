@@ -3,7 +3,7 @@ package io.swarmdns.admin.timed;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.admin.zone.ZoneNotFound;
+import io.swarmdns.admin.rpc.ZoneNotFound;
 import io.swarmdns.authority.state.Resigning;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.timed.TimedChange;

@@ -5,7 +5,7 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
-import io.swarmdns.admin.zone.ViewWarnings;
+import io.swarmdns.admin.zone.edit.ViewWarnings;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.proto.DeleteViewRequest;

@@ -9,6 +9,8 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
 import io.swarmdns.admin.rpc.RemoteGroupClient;
+import io.swarmdns.admin.zone.edit.EditReplies;
+import io.swarmdns.admin.zone.history.UndeleteHandler;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.peer.channel.ResponseStream;
 import io.swarmdns.proto.EditProgress;

@@ -16,6 +16,7 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.GrantValidator;
 import io.swarmdns.admin.rpc.SettingsChanges;
+import io.swarmdns.admin.rpc.ZoneNotFound;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.dnssec.CdsMetadata;
 import io.swarmdns.authority.settings.FeatureLevel;

@@ -8,6 +8,7 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.stats.RRsetReferences;
 import io.swarmdns.admin.stats.UsageLookup;
+import io.swarmdns.admin.zone.export.AnnotatedRRsets;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.peer.channel.GrpcError;

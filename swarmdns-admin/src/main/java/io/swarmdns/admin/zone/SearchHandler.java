@@ -5,6 +5,7 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
 import io.swarmdns.admin.rpc.ZoneVisibility;
+import io.swarmdns.admin.zone.export.AnnotatedRRsets;
 import io.swarmdns.authority.edit.ZoneScope;
 import io.swarmdns.proto.NotedRRset;
 import io.swarmdns.proto.SearchReply;

@@ -3,6 +3,7 @@ package io.swarmdns.admin.zone;
 import com.google.protobuf.ByteString;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.admin.rpc.ZoneNotFound;
 import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.authority.acl.ZoneSelection;
 import io.swarmdns.authority.settings.Protection;

@@ -8,6 +8,7 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
 import io.swarmdns.admin.rpc.HistoryAccess;
 import io.swarmdns.admin.rpc.ZoneVisibility;
+import io.swarmdns.admin.zone.edit.ViewWarnings;
 import io.swarmdns.authority.guard.GuardWarnings;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.DeletedZone;

@@ -1,5 +1,5 @@
-/// Handlers of the admin calls for zones: edits, imports, exports, history, search and moves
-/// between placement groups. Start reading at [GroupHandlers] and [EditHandler].
+/// Handlers of the admin calls that list, read, search, compare and move zones, and the registry of
+/// the handlers of each placement group. Start reading at [GroupHandlers].
 @NullMarked
 package io.swarmdns.admin.zone;
 

@@ -6,6 +6,8 @@ import io.swarmdns.authority.settings.RetentionTime;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.PointDates;
+import io.swarmdns.cluster.backup.keys.BackupSigners;
+import io.swarmdns.cluster.backup.vault.VaultRegistry;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.proto.SavedGroup;
 import io.swarmdns.proto.SettingKey.Kind;

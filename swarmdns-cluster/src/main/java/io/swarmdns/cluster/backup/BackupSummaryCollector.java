@@ -1,6 +1,7 @@
 package io.swarmdns.cluster.backup;
 
 import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.cluster.backup.vault.VaultHealth;
 import io.swarmdns.cluster.status.BackupSummary;
 import io.swarmdns.proto.SavedGroup;
 import io.swarmdns.proto.SettingKey.Kind;

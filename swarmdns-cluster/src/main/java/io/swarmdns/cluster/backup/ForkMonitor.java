@@ -7,6 +7,8 @@ import io.swarmdns.backup.archive.GroupHistory;
 import io.swarmdns.backup.archive.ObjectChecks;
 import io.swarmdns.backup.vault.JoinedVault;
 import io.swarmdns.backup.vault.Vault;
+import io.swarmdns.cluster.backup.vault.ListedVault;
+import io.swarmdns.cluster.backup.vault.VaultRegistry;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.proto.SavedGroup;
 import io.swarmdns.proto.SettingsChange;

@@ -1,6 +1,6 @@
-/// Backups of the cluster's state. The leader of each placement group creates the group's backups
-/// and journal, and copies them to several nodes. A restore founds a new cluster from these copies.
-/// Start reading with [BackupScheduler] for backups and [ClusterRestore] for restores.
+/// Schedules the backups of the cluster's state and of local files. The leader of each placement
+/// group creates the group's backups, and copies them to several vaults. Start reading at
+/// [BackupScheduler].
 @NullMarked
 package io.swarmdns.cluster.backup;
 

@@ -2,9 +2,9 @@ package io.swarmdns.cluster.node;
 
 import io.swarmdns.cluster.recovery.RecoveryMonitor;
 import io.swarmdns.peer.channel.PeerPoller;
+import io.swarmdns.peer.enrolment.NodeStatusClient;
 import io.swarmdns.peer.identity.ClockSkew;
 import io.swarmdns.peer.identity.HostPort;
-import io.swarmdns.peer.identity.NodeStatusClient;
 import io.swarmdns.system.SharedTimer;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.node;
 
 import io.grpc.BindableService;
-import io.swarmdns.peer.identity.EnrolmentHandler;
+import io.swarmdns.peer.enrolment.EnrolmentHandler;
 import java.util.List;
 import java.util.function.Supplier;
 

@@ -1,9 +1,9 @@
 package io.swarmdns.cluster.node;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.peer.enrolment.EnrolmentClient;
 import io.swarmdns.peer.identity.CertificateRenewal;
 import io.swarmdns.peer.identity.Certificates;
-import io.swarmdns.peer.identity.EnrolmentClient;
 import io.swarmdns.peer.identity.HostPort;
 import io.swarmdns.proto.PeerGrpc;
 import io.swarmdns.proto.RenewRequest;

@@ -1,8 +1,8 @@
 package io.swarmdns.cluster.node;
 
 import io.swarmdns.peer.channel.PeerPoller;
+import io.swarmdns.peer.enrolment.NodeStatusClient.RevocationStatus;
 import io.swarmdns.peer.identity.HostPort;
-import io.swarmdns.peer.identity.NodeStatusClient.RevocationStatus;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;

@@ -8,7 +8,7 @@ import io.swarmdns.cluster.storage.HaltMarker;
 import io.swarmdns.cluster.storage.LogLocation;
 import io.swarmdns.cluster.storage.OfflineGroupState;
 import io.swarmdns.cluster.storage.RecoveryFile;
-import io.swarmdns.peer.identity.NodeStatusClient;
+import io.swarmdns.peer.enrolment.NodeStatusClient;
 import io.swarmdns.proto.LogEntry;
 import io.swarmdns.raft.log.EntryFailedException;
 import io.swarmdns.raft.ratis.LogCut;

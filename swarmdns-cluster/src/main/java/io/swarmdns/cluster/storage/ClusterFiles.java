@@ -1,6 +1,6 @@
 package io.swarmdns.cluster.storage;
 
-import io.swarmdns.peer.identity.BootstrapPlan;
+import io.swarmdns.peer.enrolment.BootstrapPlan;
 import io.swarmdns.peer.identity.IdentityDirectory;
 import io.swarmdns.peer.identity.IdentityException;
 import io.swarmdns.proto.RecoveryRecord;

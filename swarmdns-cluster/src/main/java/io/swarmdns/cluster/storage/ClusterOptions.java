@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.storage;
 
 import io.swarmdns.authority.dnssec.hsm.HsmOptions;
-import io.swarmdns.peer.identity.BootstrapPlan;
+import io.swarmdns.peer.enrolment.BootstrapPlan;
 import io.swarmdns.peer.identity.HostPort;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

@@ -15,6 +15,8 @@ import io.swarmdns.backup.vault.Keeping;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.Retention;
 import io.swarmdns.backup.vault.Vault;
+import io.swarmdns.cluster.backup.journal.JournalledGroup;
+import io.swarmdns.cluster.backup.restore.RestoreProbe;
 import io.swarmdns.proto.SavedGroup;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.raft.log.CommittedEntries;

@@ -13,15 +13,15 @@ import java.security.SecureRandom;
 import java.util.List;
 
 /// Creates small backups for tests.
-final class TestBackups {
-  static final PointSigner SIGNER =
+public final class TestBackups {
+  public static final PointSigner SIGNER =
       new PointSigner(ByteString.copyFromUtf8("sixteen bytes..."), new byte[] {7});
   private static final SecureRandom RANDOM = new SecureRandom();
-  static final BackupIdentity ALICE = BackupIdentity.create(SIGNER.keys(), RANDOM);
+  public static final BackupIdentity ALICE = BackupIdentity.create(SIGNER.keys(), RANDOM);
 
   private TestBackups() {}
 
-  static ObjectName save(DirectoryVault vault, PointSigner signer, int group, long sequence)
+  public static ObjectName save(DirectoryVault vault, PointSigner signer, int group, long sequence)
       throws IOException {
     var epoch = Epoch.begin(vault, signer, List.of(ALICE.recipient()), RANDOM);
     try (var writer = new ArchiveWriter(vault, epoch, RANDOM)) {
@@ -35,7 +35,7 @@ final class TestBackups {
   }
 
   /// Returns whether the newest backup of a group can be read completely.
-  static boolean canBeRestored(DirectoryVault vault, int group) throws IOException {
+  public static boolean canBeRestored(DirectoryVault vault, int group) throws IOException {
     var point =
         Points.signedBy(ALICE.signer(), vault, new java.util.ArrayList<>()).stream()
             .filter(each -> each.getGroup() == group)

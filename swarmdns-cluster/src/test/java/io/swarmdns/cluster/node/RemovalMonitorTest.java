@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.peer.enrolment.NodeStatusClient.RevocationStatus;
 import io.swarmdns.peer.identity.HostPort;
-import io.swarmdns.peer.identity.NodeStatusClient.RevocationStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

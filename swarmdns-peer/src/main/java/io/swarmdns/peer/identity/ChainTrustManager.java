@@ -13,14 +13,15 @@ import org.jspecify.annotations.Nullable;
 /// A base class for trust managers that validate certificate chains in the same way for sockets and
 /// SSL engines. DNS host names are not verified, because nodes are identified by the node names in
 /// their certificates.
-abstract class ChainTrustManager extends X509ExtendedTrustManager {
+public abstract class ChainTrustManager extends X509ExtendedTrustManager {
   /// @throws CertificateException if the client's certificate chain is not trusted
-  abstract void checkClient(List<X509Certificate> chain) throws CertificateException;
+  protected abstract void checkClient(List<X509Certificate> chain) throws CertificateException;
 
   /// @param host the TLS host name that the client expects, or [ClusterTrust#ANY_NODE] if the
   ///   client specified none
   /// @throws CertificateException if the server's certificate chain is not trusted
-  abstract void checkServer(List<X509Certificate> chain, String host) throws CertificateException;
+  protected abstract void checkServer(List<X509Certificate> chain, String host)
+      throws CertificateException;
 
   @Override
   public final void checkClientTrusted(X509Certificate[] chain, String authType)

@@ -16,13 +16,13 @@ import java.util.List;
 import java.util.Set;
 
 /// Validates a certificate chain against the cluster's root (RFC 5280 §6) and extracts its subject.
-final class ClusterCertChain {
+public final class ClusterCertChain {
   /// The length of a full chain: the end-entity certificate, the issuing certificate and the root
   /// certificate.
-  static final int LENGTH_MAX = 3;
+  public static final int LENGTH_MAX = 3;
 
   /// The extended key usage that the end-entity certificate must allow.
-  enum Purpose {
+  public enum Purpose {
     SERVER("1.3.6.1.5.5.7.3.1"),
     CLIENT("1.3.6.1.5.5.7.3.2");
 
@@ -37,7 +37,7 @@ final class ClusterCertChain {
 
   /// Returns the latest `notBefore` time in the chain, which is the earliest time at which the
   /// whole chain can be valid.
-  static Instant validFrom(List<X509Certificate> chain) {
+  public static Instant validFrom(List<X509Certificate> chain) {
     return chain.stream()
         .map(certificate -> certificate.getNotBefore().toInstant())
         .max(Instant::compareTo)
@@ -48,7 +48,7 @@ final class ClusterCertChain {
   ///
   /// @param chain the chain, starting with the end-entity certificate; the root is optional
   /// @throws CertificateException if the chain is not valid for this cluster at the given time
-  static CertifiedSubject verify(
+  public static CertifiedSubject verify(
       List<X509Certificate> chain, X509Certificate root, Instant now, Purpose purpose)
       throws CertificateException {
     if (chain.isEmpty() || chain.size() > LENGTH_MAX) {

@@ -25,7 +25,7 @@ public final class ClusterId {
     return sha256(Certificates.encoded(root).toByteArray());
   }
 
-  static byte[] sha256(byte[] bytes) {
+  public static byte[] sha256(byte[] bytes) {
     try {
       return MessageDigest.getInstance("SHA-256").digest(bytes);
     } catch (NoSuchAlgorithmException e) {

@@ -20,12 +20,12 @@ final class ClusterTrustManager extends ChainTrustManager
   }
 
   @Override
-  void checkClient(List<X509Certificate> chain) throws CertificateException {
+  protected void checkClient(List<X509Certificate> chain) throws CertificateException {
     var unused = trust.verify(chain, kinds, ClusterCertChain.Purpose.CLIENT);
   }
 
   @Override
-  void checkServer(List<X509Certificate> chain, String host) throws CertificateException {
+  protected void checkServer(List<X509Certificate> chain, String host) throws CertificateException {
     trust.verifyServer(chain, kinds, host);
   }
 

@@ -106,7 +106,7 @@ public final class Identity {
   }
 
   /// Returns a PKCS #10 request for a new certificate with the same key.
-  byte[] signingRequest() {
+  public byte[] signingRequest() {
     return Pkcs10Request.of(new KeyPair(certificate().getPublicKey(), key));
   }
 

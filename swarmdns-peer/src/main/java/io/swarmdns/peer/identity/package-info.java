@@ -1,7 +1,5 @@
 /// Authenticates cluster members. Contains the cluster's CA, the node's key and certificates on
-/// disk, certificate validation for TLS, and the enrolment of new nodes.
-///
-/// Start reading at [Identity], then [ClusterTrust] and [EnrolmentService].
+/// disk, and certificate validation for TLS. Start reading at [Identity], then [ClusterTrust].
 @NullMarked
 package io.swarmdns.peer.identity;
 

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
+import io.swarmdns.peer.enrolment.EnrolmentHandler;
+import io.swarmdns.peer.enrolment.EnrolmentService;
 import io.swarmdns.proto.ExpiredRenewalReply;
 import io.swarmdns.proto.ExpiredRenewalRequest;
 import io.swarmdns.proto.RecoveryStanding;

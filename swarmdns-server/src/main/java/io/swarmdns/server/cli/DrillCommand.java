@@ -1,7 +1,7 @@
 package io.swarmdns.server.cli;
 
-import io.swarmdns.cluster.backup.DrillPipeVault;
-import io.swarmdns.cluster.backup.DrillRestore;
+import io.swarmdns.cluster.backup.drill.DrillPipeVault;
+import io.swarmdns.cluster.backup.drill.DrillRestore;
 import io.swarmdns.proto.DrillOrder;
 import io.swarmdns.proto.DrillStep;
 import io.swarmdns.server.config.LogSection;

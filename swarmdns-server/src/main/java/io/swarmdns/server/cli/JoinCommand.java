@@ -1,8 +1,8 @@
 package io.swarmdns.server.cli;
 
 import io.swarmdns.cluster.storage.ClusterFiles;
-import io.swarmdns.peer.identity.EnrolmentClient;
-import io.swarmdns.peer.identity.JoinToken;
+import io.swarmdns.peer.enrolment.EnrolmentClient;
+import io.swarmdns.peer.enrolment.JoinToken;
 import io.swarmdns.server.daemon.DataDirectory;
 import io.swarmdns.server.daemon.LocalHostAddress;
 import io.swarmdns.server.daemon.ServerVersion;

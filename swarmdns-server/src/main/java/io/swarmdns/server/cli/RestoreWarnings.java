@@ -1,6 +1,6 @@
 package io.swarmdns.server.cli;
 
-import io.swarmdns.cluster.backup.ClusterRestore;
+import io.swarmdns.cluster.backup.restore.ClusterRestore;
 import io.swarmdns.zone.name.ZoneId;
 import java.io.PrintWriter;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.swarmdns.server.config;
 
-import io.swarmdns.peer.identity.BootstrapPeer;
-import io.swarmdns.peer.identity.BootstrapPlan;
+import io.swarmdns.peer.enrolment.BootstrapPeer;
+import io.swarmdns.peer.enrolment.BootstrapPlan;
 import io.swarmdns.proto.Role;
 import java.nio.file.Path;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.swarmdns.backup.files.Omission;
 import io.swarmdns.backup.files.TrialWalk;
 import io.swarmdns.backup.vault.VaultPlace;
 import io.swarmdns.cluster.storage.ClusterFiles;
-import io.swarmdns.peer.identity.BootstrapSecret;
+import io.swarmdns.peer.enrolment.BootstrapSecret;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.config.DnstapSection;
 import io.swarmdns.server.geo.GeoCache;

@@ -5,7 +5,7 @@ import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.xfrin.RefreshScheduler;
 import io.swarmdns.authority.xfrin.UnconfirmedZone;
 import io.swarmdns.cluster.backup.BackupScheduler;
-import io.swarmdns.cluster.backup.IssuerKeyReconciler;
+import io.swarmdns.cluster.backup.keys.IssuerKeyReconciler;
 import io.swarmdns.cluster.node.ClusterHealth;
 import io.swarmdns.cluster.node.ClusterNode;
 import io.swarmdns.cluster.status.HealthSnapshot;

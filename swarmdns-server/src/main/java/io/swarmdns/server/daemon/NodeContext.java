@@ -2,7 +2,7 @@ package io.swarmdns.server.daemon;
 
 import io.swarmdns.admin.rpc.LocalNodeInfo;
 import io.swarmdns.backup.keys.PointSigner;
-import io.swarmdns.cluster.backup.BackupSigners;
+import io.swarmdns.cluster.backup.keys.BackupSigners;
 import io.swarmdns.cluster.health.PoolHealth;
 import io.swarmdns.cluster.node.ClockMonitor;
 import io.swarmdns.cluster.node.ClusterNode;

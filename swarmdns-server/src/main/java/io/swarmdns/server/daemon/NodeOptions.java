@@ -4,7 +4,7 @@ import io.swarmdns.backup.files.Included;
 import io.swarmdns.backup.vault.Keeping;
 import io.swarmdns.backup.vault.Room;
 import io.swarmdns.cluster.backup.FileBackupScheduler;
-import io.swarmdns.cluster.backup.VaultMaintenance;
+import io.swarmdns.cluster.backup.vault.VaultMaintenance;
 import io.swarmdns.cluster.relay.RelayEndpoints;
 import io.swarmdns.cluster.stats.StatisticsFile;
 import io.swarmdns.cluster.stats.StatisticsOptions;

@@ -1,11 +1,11 @@
 package io.swarmdns.server.daemon;
 
 import io.swarmdns.cluster.storage.ClusterFiles;
-import io.swarmdns.peer.identity.BootstrapPlan;
+import io.swarmdns.peer.enrolment.BootstrapPlan;
+import io.swarmdns.peer.enrolment.NodeStatusClient;
+import io.swarmdns.peer.enrolment.NodeStatusClient.RevocationStatus;
 import io.swarmdns.peer.identity.ClusterId;
 import io.swarmdns.peer.identity.Identity;
-import io.swarmdns.peer.identity.NodeStatusClient;
-import io.swarmdns.peer.identity.NodeStatusClient.RevocationStatus;
 import io.swarmdns.peer.identity.PrivateFiles;
 import io.swarmdns.proto.RecoveryRecord;
 import io.swarmdns.server.config.Configuration;

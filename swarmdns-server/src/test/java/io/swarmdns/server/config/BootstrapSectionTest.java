@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.peer.identity.BootstrapPeer;
+import io.swarmdns.peer.enrolment.BootstrapPeer;
 import io.swarmdns.peer.identity.HostPort;
 import io.swarmdns.proto.Role;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.cluster.backup.BackupSigners;
+import io.swarmdns.cluster.backup.keys.BackupSigners;
 import io.swarmdns.peer.identity.ClusterCa;
 import io.swarmdns.peer.identity.IdentityDirectory;
 import io.swarmdns.peer.identity.IssuerKey;

@@ -4,7 +4,7 @@ import static io.swarmdns.server.it.AgingCluster.ZONE;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.cluster.backup.BackupSigners;
+import io.swarmdns.cluster.backup.keys.BackupSigners;
 import io.swarmdns.testkit.peer.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.ApiNames;
 import io.swarmdns.admin.http.Route;
 import io.swarmdns.admin.rpc.Diagnostics;
-import io.swarmdns.admin.zone.ChangesetExpansion;
+import io.swarmdns.admin.zone.edit.ChangesetExpansion;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.ChangeSources;
 import io.swarmdns.authority.submit.SettingsWriter;

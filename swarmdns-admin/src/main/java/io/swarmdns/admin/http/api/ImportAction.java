@@ -6,7 +6,7 @@ import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.ApiEditSubmitter;
 import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.rpc.Diagnostics;
-import io.swarmdns.admin.zone.ImportFile;
+import io.swarmdns.admin.zone.imports.ImportFile;
 import io.swarmdns.convert.Conversion;
 import io.swarmdns.convert.ImportSource;
 import io.swarmdns.convert.SourceLines;

@@ -1,0 +1,194 @@
+package io.swarmdns.admin.zone.edit;
+
+import io.swarmdns.authority.acl.PrivateChildren;
+import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.submit.ZoneLocator;
+import io.swarmdns.proto.StatusWarning;
+import io.swarmdns.zone.input.ReverseNames;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.sign.SigningPlan;
+import io.swarmdns.zone.store.AliasFamilies;
+import io.swarmdns.zone.store.AutomaticPtrs;
+import io.swarmdns.zone.store.DerivedData;
+import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.OverlayRules;
+import io.swarmdns.zone.store.OwnerLookup;
+import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.text.RecordTypes;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// Finds records whose effect differs from their likely intent, because of a private zone, an
+/// overlay or an unknown address range. The caller holds a lease on the zone.
+
+record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
+  private static final List<Integer> FAMILIES = List.of(RrType.A, RrType.AAAA);
+
+  /// Returns the warnings about the whole zone.
+  Stream<StatusWarning> all() {
+    return Stream.of(
+            privateChildren().flatMap(this::publicRecords),
+            mixedAddresses(zone.notes().byOwner().keySet()),
+            unknownRange())
+        .flatMap(Function.identity());
+  }
+
+  /// Returns the warnings about the names that an edit has changed.
+  Stream<StatusWarning> after(List<RRsetChange> changes) {
+    var written =
+        changes.stream()
+            .filter(change -> change.after() != null && !SigningPlan.isOurs(change, zone.origin()))
+            .map(RRsetChange::owner)
+            .distinct()
+            .toList();
+    return Stream.of(
+            privateChildren().flatMap(child -> publicRecords(child, written)),
+            changes.stream()
+                .filter(change -> change.type() == AliasFamilies.FIXED && change.before() == null)
+                .map(this::fixedFamily),
+            mixedAddresses(
+                changes.stream()
+                    .filter(change -> FAMILIES.contains(NoteKind.recordType(change.type())))
+                    .map(RRsetChange::owner)
+                    .distinct()
+                    .toList()),
+            unknownRange()
+                .filter(_ ->
+                    changes.stream().anyMatch(change -> change.type() == AutomaticPtrs.SOURCES)))
+        .flatMap(Function.identity());
+  }
+
+  private StatusWarning fixedFamily(RRsetChange mark) {
+    return StatusWarning.newBuilder()
+        .setCode("alias-family")
+        .setZone(zone.id().toString())
+        .setText(
+            "%s has its own %s records, so its ALIAS record supplies only the other address family; to replace one with the other, use swarmctl record set --replace"
+                .formatted(
+                    mark.owner(),
+                    AliasFamilies.isFixed(zone.notes().at(mark.owner()), RrType.A) ? "A" : "AAAA"))
+        .build();
+  }
+
+  private Stream<ZoneId> privateChildren() {
+    return zone.isPrivate()
+        ? Stream.empty()
+        : PrivateChildren.of(locator.settings().get(), zone.id()).filter(locator::isKnown);
+  }
+
+  Stream<StatusWarning> publicRecords(ZoneId child) {
+    return publicRecords(child, namesInside(child));
+  }
+
+  List<DomainName> namesInside(ZoneId child) {
+    var names = new ArrayList<DomainName>();
+    new OwnerLookup(hasher).forEachAtOrBelow(zone, child.origin(), names::add);
+    return names;
+  }
+
+  private List<DomainName> authoredInside(ZoneId child, Collection<DomainName> names) {
+    var lookup = new OwnerLookup(hasher);
+    var servers = PrivateChildren.nameServers(zone, child.origin(), lookup);
+    return names.stream()
+        .filter(name -> name.isAtOrBelow(child.origin()))
+        .filter(name ->
+            DerivedData.authored(zone, name, lookup).keySet().stream()
+                .anyMatch(type ->
+                    !SigningPlan.isOurs(type, /* atApex= */ false)
+                        && !OverlayRules.isInherited(zone, name, type)
+                        && !PrivateChildren.belongsInParent(child, name, type, servers)))
+        .toList();
+  }
+
+  private Stream<StatusWarning> publicRecords(ZoneId child, Collection<DomainName> names) {
+    var found = authoredInside(child, names);
+    return found.stream()
+        .limit(1)
+        .map(first ->
+            warning(
+                ProblemKind.PUBLIC_IN_PRIVATE_ZONE,
+                "%s is inside the private zone %s, but has public records in %s; move internal records into the private zone"
+                    .formatted(first + andMore(found), child, zone.id())));
+  }
+
+  /// Finds the names that were probably meant for a view's zone below this zone. A name that both
+  /// zones have is split on purpose.
+  Stream<StatusWarning> missingIn(ZoneVersion child, Stream<DomainName> names) {
+    var lookup = new OwnerLookup(hasher);
+    var found =
+        authoredInside(
+            child.id(),
+            names
+                .filter(name -> name.isAtOrBelow(child.origin()) && lookup.find(child, name) == 0)
+                .toList());
+    return found.stream()
+        .limit(1)
+        .map(first ->
+            warning(
+                ProblemKind.PUBLIC_IN_VIEW_ZONE,
+                "%s is public in %s, but missing in the view's zone %s; move an internal record there, or add a public one to both zones"
+                    .formatted(first + andMore(found), zone.id(), child.id())));
+  }
+
+  /// A client with both protocols would reach the internal address or the public one.
+  private Stream<StatusWarning> mixedAddresses(Collection<DomainName> names) {
+    if (!zone.isOverlay()) {
+      return Stream.empty();
+    }
+    var lookup = new OwnerLookup(hasher);
+    return FAMILIES.stream()
+        .flatMap(inherited -> {
+          int own = inherited == RrType.A ? RrType.AAAA : RrType.A;
+          var found =
+              names.stream()
+                  .filter(name ->
+                      !OverlayRules.isInherited(zone, name, own)
+                          && OverlayRules.isInherited(zone, name, inherited)
+                          && DerivedData.authored(zone, name, lookup)
+                              .keySet()
+                              .containsAll(FAMILIES))
+                  .toList();
+          return found.stream()
+              .limit(1)
+              .map(first ->
+                  warning(
+                      ProblemKind.INHERITED_ADDRESS,
+                      ("%s overrides the %s records of %s, but inherits the %s records, so some clients reach the public address;"
+                              + " set them too, or hide them with: swarmctl record delete %1$s %5$s %4$s")
+                          .formatted(
+                              zone.id(),
+                              RecordTypes.name(own),
+                              first + andMore(found),
+                              RecordTypes.name(inherited),
+                              first)));
+        });
+  }
+
+  private Stream<StatusWarning> unknownRange() {
+    return AutomaticPtrs.sources(zone).isEmpty()
+            || AutomaticPtrs.network(zone).isPresent()
+            || ReverseNames.hasKnownRange(zone.origin().toString())
+        ? Stream.empty()
+        : Stream.of(
+            warning(
+                ProblemKind.PTR_RANGE,
+                "the name of "
+                    + zone.id()
+                    + " does not state its address range, so automatic PTR records are missing; repeat swarmctl zone ptr with --network NETWORK"));
+  }
+
+  private static String andMore(List<DomainName> names) {
+    return names.size() > 1 ? " (and " + (names.size() - 1) + " more)" : "";
+  }
+
+  private StatusWarning warning(ProblemKind kind, String text) {
+    return kind.warning(zone.id(), text);
+  }
+}

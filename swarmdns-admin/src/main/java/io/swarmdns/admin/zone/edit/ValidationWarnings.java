@@ -1,0 +1,98 @@
+package io.swarmdns.admin.zone.edit;
+
+import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.authority.dnssec.ParentZones;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.sign.Delegations;
+import io.swarmdns.zone.store.DerivedData;
+import io.swarmdns.zone.store.OwnerLookup;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/// Predicts whether validating resolvers reject a zone because of a signed zone in this cluster.
+/// Resolvers follow the public chain of trust even to a private zone or to a zone in a view.
+public record ValidationWarnings(AdminContext context) {
+  private static final String EXEMPTION = "or exempt it on the resolvers (RFC 7646)";
+
+  /// Returns a warning with a remedy if resolvers reject the zone. May query another node.
+  public Optional<String> of(ZoneId zone) {
+    var parents = context.parents();
+    if (zone.isInDefaultView() && !context.served().isPrivate(zone)) {
+      return parents.missingDelegation(zone);
+    }
+    if (isOverlay(zone)) {
+      return Optional.empty(); // An overlay is signed with the keys of its base.
+    }
+    var keys = keys(zone);
+    var lookup = parents.ds(zone, List.of());
+    var warning = parents.missingDelegation(zone).or(() -> unmatchedDs(zone, keys, lookup));
+    // If the parent's DS records are known, they decide.
+    return lookup.answers().isEmpty() ? warning.or(() -> signedPublicZone(zone, keys)) : warning;
+  }
+
+  /// Returns a warning if a view's zone lacks the signatures of its public twin. Does not block.
+  Optional<String> ofTwin(ZoneId zone) {
+    if (zone.isInDefaultView() || isOverlay(zone)) {
+      return Optional.empty();
+    }
+    var keys = keys(zone);
+    // A zone with its own keys is valid if the parent has a DS record for them too.
+    return signedPublicZone(zone, keys)
+        .filter(_ ->
+            keys.isEmpty()
+                || context.parents().heldDs(zone).answers().stream()
+                    .flatMap(ds -> ds.records().stream())
+                    .noneMatch(ds ->
+                        keys.stream()
+                            .anyMatch(key -> Delegations.leadsTo(ds, zone.origin(), key))));
+  }
+
+  private static Optional<String> unmatchedDs(
+      ZoneId zone, List<byte[]> keys, ParentZones.Lookup lookup) {
+    var usable = lookup.agreed().map(ds -> Delegations.usable(ds.records())).orElse(List.of());
+    boolean matches =
+        usable.stream()
+            .anyMatch(
+                ds -> keys.stream().anyMatch(key -> Delegations.leadsTo(ds, zone.origin(), key)));
+    return Optional.of(
+            ("validating resolvers reject %s, because the parent zone's DS records match none of its"
+                    + " keys; sign it with swarmctl zone sign %1$s and add its DS record, %s")
+                .formatted(zone, EXEMPTION))
+        .filter(_ -> !usable.isEmpty() && !matches);
+  }
+
+  private Optional<String> signedPublicZone(ZoneId zone, List<byte[]> keys) {
+    var twin = ZoneId.of(zone.origin());
+    var twinKeys = keys(twin);
+    boolean isSigned =
+        !twinKeys.isEmpty() || context.clusterSettings().signedZone(twin).isPresent();
+    boolean sharesKey =
+        keys.stream().anyMatch(key -> twinKeys.stream().anyMatch(it -> Arrays.equals(it, key)));
+    return Optional.of(
+            ("validating resolvers reject %s, because they expect the signatures of the public zone"
+                    + " %s; replace it with an overlay (swarmctl zone create %2$s --view %s"
+                    + " --overlay), %s")
+                .formatted(zone, twin, zone.view(), EXEMPTION))
+        .filter(_ -> isSigned && !sharesKey && !context.served().isPrivate(twin));
+  }
+
+  private boolean isOverlay(ZoneId id) {
+    try (var zone = context.state().leaseInAnyGroup(id).orElse(null)) {
+      return zone != null && zone.get().isOverlay();
+    }
+  }
+
+  /// Returns the RDATA of a zone's DNSKEY records; empty if this node does not hold the zone.
+  private List<byte[]> keys(ZoneId id) {
+    try (var zone = context.state().leaseInAnyGroup(id).orElse(null)) {
+      if (zone == null || !zone.get().isSigned()) {
+        return List.of();
+      }
+      var lookup = new OwnerLookup(context.state().hasher());
+      var keys = DerivedData.authored(zone.get(), id.origin(), lookup).get(RrType.DNSKEY);
+      return keys == null ? List.of() : keys.records();
+    }
+  }
+}

@@ -1,0 +1,319 @@
+package io.swarmdns.admin.zone.edit;
+
+import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.admin.rpc.ZoneVisibility;
+import io.swarmdns.authority.acl.PrivateChildren;
+import io.swarmdns.authority.acl.Requester;
+import io.swarmdns.authority.notify.InheritedSerialJob;
+import io.swarmdns.authority.notify.NotifySet;
+import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.settings.ViewSettings;
+import io.swarmdns.authority.state.DeletedZone;
+import io.swarmdns.proto.StatusWarning;
+import io.swarmdns.proto.TextProblem;
+import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.sign.SigningPlan;
+import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.SerialArithmetic;
+import io.swarmdns.zone.store.Zone;
+import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.view.Views;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The warnings about views, private zones and automatic PTR records. They depend only on the
+/// state, so commands, `zone show` and `status` report the same ones, whichever change came last.
+/// Covers the zones that this node holds, and omits warnings about the zones that are hidden from
+/// the caller.
+
+public record ViewWarnings(AdminContext context) {
+  private static final int SHOWN_MAX = 10;
+
+  /// Returns the warnings about all zones.
+  public Stream<StatusWarning> all() {
+    var abovePrivate = PrivateChildren.enclosingNames(context.clusterSettings());
+    // Most zones have no view, no notes and no private child, and therefore no warnings.
+    var zones =
+        context.served().current().zones().stream()
+            .map(Zone::held)
+            .filter(Objects::nonNull)
+            .filter(zone ->
+                !zone.id().isInDefaultView()
+                    || !zone.notes().isEmpty()
+                    || abovePrivate.contains(zone.origin()))
+            .map(ZoneVersion::id);
+    return Stream.concat(
+        zones.flatMap(id -> withZone(id, this::lasting)),
+        deletions(_ -> true).flatMap(InheritanceWarnings::ofDeletion));
+  }
+
+  /// Returns the warnings that concern a zone, including those about its twins and its parents.
+  public List<StatusWarning> about(ZoneId id) {
+    var ofDeleted =
+        deletions(zone -> zone.origin().equals(id.origin()))
+            .flatMap(twin -> ofDeletion(twin, context.state().deletedSerial(twin.own()).orElse(0)));
+    return visible(
+        Stream.of(
+                withZone(id, this::lasting),
+                twins(id).flatMap(twin -> withZone(twin, this::lasting)),
+                ofParents(id),
+                ofDeleted)
+            .flatMap(Function.identity()));
+  }
+
+  /// Returns the warnings that depend on grants, secondary servers and the clients of views.
+  public List<StatusWarning> ofSettings() {
+    if (context.clusterSettings().views().isEmpty()) {
+      return List.of();
+    }
+    var ofZones =
+        context.served().current().zones().stream()
+            .flatMap(zone -> Stream.ofNullable(zone.held()))
+            .flatMap(this::ofAccess);
+    return visible(
+        Stream.concat(ofZones, deletions(_ -> true).flatMap(InheritanceWarnings::ofDeletion)));
+  }
+
+  /// Returns the texts of [#ofSettings] that a change of the settings has caused.
+  public List<String> ofSettingsSince(List<StatusWarning> before) {
+    var known =
+        before.stream()
+            .map(warning -> warning.getCode() + warning.getZone())
+            .collect(Collectors.toSet());
+    return ofSettings().stream()
+        .filter(warning -> !known.contains(warning.getCode() + warning.getZone()))
+        .limit(SHOWN_MAX)
+        .map(StatusWarning::getText)
+        .toList();
+  }
+
+  /// Returns the warnings about the views' zones that lack the signatures of this public zone.
+  public List<String> ofUnsignedTwins(ZoneId id) {
+    return twins(id)
+        .flatMap(twin -> new ValidationWarnings(context).ofTwin(twin).stream())
+        .toList();
+  }
+
+  /// Returns the warnings about a zone that has been created, replaced or made private.
+  public List<String> ofContent(ZoneId id) {
+    var own =
+        withZone(
+            id,
+            zone ->
+                Stream.of(records(zone).all(), ofAccess(zone), ofPublicParent(zone))
+                    .flatMap(Function.identity()));
+    return texts(
+        visible(
+            Stream.of(own, inOverlays(id, RecordWarnings::all), ofParents(id))
+                .flatMap(Function.identity())));
+  }
+
+  /// Returns the warnings about the proposed content of a zone.
+  List<TextProblem> ofProposed(ZoneVersion zone) {
+    return problems(
+        Stream.concat(
+            records(zone).all(),
+            ofAccess(zone).filter(_ -> !context.locator().isKnown(zone.id()))));
+  }
+
+  List<TextProblem> ofChanges(ZoneVersion after, List<RRsetChange> changes) {
+    return problems(ofEdit(after, changes));
+  }
+
+  /// Like [#ofChanges], for committed changes, which the zone's overlays have inherited.
+  public List<TextProblem> ofCommitted(ZoneVersion after, List<RRsetChange> changes) {
+    return problems(
+        Stream.concat(
+            ofEdit(after, changes), inOverlays(after.id(), overlay -> overlay.after(changes))));
+  }
+
+  private Stream<StatusWarning> ofEdit(ZoneVersion after, List<RRsetChange> changes) {
+    boolean mayHaveChildren =
+        after.id().isInDefaultView()
+            && !after.isPrivate()
+            && !context.clusterSettings().views().isEmpty();
+    var names =
+        changes.stream()
+            .filter(change -> mayHaveChildren && !SigningPlan.isOurs(change, after.origin()))
+            .map(RRsetChange::owner)
+            .distinct()
+            .toList();
+    var children =
+        names.stream()
+            .flatMap(name ->
+                name.upwards().skip(1).takeWhile(above -> !after.origin().isAtOrBelow(above)))
+            .distinct()
+            .map(ZoneId::of)
+            .flatMap(this::twins)
+            .filter(this::existsOnlyInView);
+    return Stream.concat(
+        records(after).after(changes),
+        children.flatMap(
+            id -> withZone(id, child -> records(after).missingIn(child, names.stream()))));
+  }
+
+  private boolean existsOnlyInView(ZoneId id) {
+    return !id.isInDefaultView() && !context.locator().isKnown(ZoneId.of(id.origin()));
+  }
+
+  private Stream<StatusWarning> ofPublicParent(ZoneVersion child) {
+    var parents =
+        Optional.of(child.id())
+            .filter(this::existsOnlyInView)
+            .flatMap(id -> context.locator().zoneOf(id.origin()))
+            .filter(id -> !context.served().isPrivate(id))
+            .stream();
+    return parents.flatMap(id ->
+        withZone(
+            id,
+            parent ->
+                records(parent)
+                    .missingIn(child, records(parent).namesInside(child.id()).stream())));
+  }
+
+  /// Finds the secondary servers that would transfer a view's zone in place of the zone that they
+  /// were added for.
+  private Stream<StatusWarning> ofSecondaries(ZoneId own) {
+    var settings = context.clusterSettings();
+    var twin = ZoneId.of(own.origin());
+    return own.isInDefaultView() || !context.locator().isKnown(twin)
+        ? Stream.empty()
+        : NotifySet.of(settings).of(twin).stream()
+            .map(server -> new Requester(server.address().ip(), server.options().keyFor(twin)))
+            .filter(server ->
+                ViewSettings.views(settings)
+                    .match(server.address(), Views.UNKNOWN_ADDRESS, server.key())
+                    .equals(own.view()))
+            .map(server ->
+                ProblemKind.SECONDARY_IN_VIEW.warning(
+                    own,
+                    ("the secondary server %s was added for %s, but selects %s, which it would publish if a grant allows the transfer;"
+                            + " exclude its key or address from the view, or add the server with --view")
+                        .formatted(server, twin, own)));
+  }
+
+  /// Returns the warnings about a view's zone that depend on the settings. Needs no lease.
+  private Stream<StatusWarning> ofAccess(ZoneVersion zone) {
+    return Stream.concat(ofOverlay(zone), ofSecondaries(zone.id()));
+  }
+
+  private Stream<StatusWarning> inOverlays(
+      ZoneId base, Function<RecordWarnings, Stream<StatusWarning>> check) {
+    return twins(base)
+        .flatMap(id ->
+            withZone(id, zone -> zone.isOverlay() ? check.apply(records(zone)) : Stream.empty()));
+  }
+
+  /// Returns whether [#ofContent] can find anything. Reads no zone.
+  boolean concerns(ZoneId id) {
+    return !id.isInDefaultView()
+        || context.served().isPrivate(id)
+        || Stream.concat(twins(id), PrivateChildren.of(context.clusterSettings(), id))
+            .findAny()
+            .isPresent();
+  }
+
+  /// Returns the warnings that the deletion of a zone would cause.
+  List<String> ofDeleting(ZoneId id) {
+    return texts(
+        visible(
+            InheritanceWarnings.of(context.locator(), id).stream()
+                .flatMap(twin -> withZone(id, zone -> ofDeletion(twin, zone.serial())))));
+  }
+
+  private Stream<StatusWarning> lasting(ZoneVersion zone) {
+    var unsigned =
+        new ValidationWarnings(context)
+            .ofTwin(zone.id())
+            .map(text -> ProblemKind.UNSIGNED_TWIN.warning(zone.id(), text));
+    return Stream.of(unsigned.stream(), ofAccess(zone), ofPublicParent(zone), records(zone).all())
+        .flatMap(Function.identity());
+  }
+
+  private Stream<StatusWarning> ofOverlay(ZoneVersion zone) {
+    return zone.isOverlay()
+        ? InheritanceWarnings.of(context.locator(), zone.id()).stream()
+            .flatMap(InheritanceWarnings::ofOverlay)
+        : Stream.empty();
+  }
+
+  private Stream<StatusWarning> ofDeletion(InheritanceWarnings twin, int serial) {
+    return Stream.concat(
+        twin.ofDeletion(),
+        withZone(
+            twin.inherited(),
+            zone ->
+                SerialArithmetic.isAbove(zone.serial(), serial)
+                        || InheritedSerialJob.canRaise(context.state(), zone)
+                    ? Stream.empty()
+                    : twin.ofLowerSerial()));
+  }
+
+  private Stream<StatusWarning> ofParents(ZoneId child) {
+    var parents =
+        child
+            .origin()
+            .upwards()
+            .skip(1)
+            .filter(_ -> context.served().isPrivate(child))
+            .map(name -> context.locator().served(child.withOrigin(name)));
+    return parents.flatMap(id ->
+        withZone(
+            id,
+            parent -> parent.isPrivate() ? Stream.empty() : records(parent).publicRecords(child)));
+  }
+
+  private Stream<ZoneId> twins(ZoneId id) {
+    return context.clusterSettings().views().stream()
+        .map(view -> new ZoneId(id.origin(), view.getName()))
+        .filter(twin -> id.isInDefaultView() && context.locator().isKnown(twin));
+  }
+
+  /// Returns the recently deleted zones whose views inherit another zone instead.
+  private Stream<InheritanceWarnings> deletions(Predicate<ZoneId> isWanted) {
+    return Stream.concat(Stream.of(0), context.clusterSettings().groups().keySet().stream())
+        .flatMap(number -> context.groups().apply(number).stream())
+        .flatMap(group -> group.state().deletedZones().stream())
+        .map(DeletedZone::zone)
+        .filter(isWanted.and(id -> !id.isInDefaultView() && !context.locator().isKnown(id)))
+        .distinct()
+        .flatMap(id -> InheritanceWarnings.of(context.locator(), id).stream());
+  }
+
+  private RecordWarnings records(ZoneVersion zone) {
+    return new RecordWarnings(context.locator(), zone, context.state().hasher());
+  }
+
+  private Stream<StatusWarning> withZone(
+      ZoneId id, Function<ZoneVersion, Stream<StatusWarning>> check) {
+    try (var zone = context.state().leaseInAnyGroup(id).orElse(null)) {
+      return zone == null ? Stream.empty() : check.apply(zone.get()).toList().stream();
+    }
+  }
+
+  private List<StatusWarning> visible(Stream<StatusWarning> warnings) {
+    return warnings
+        .filter(warning -> !ZoneVisibility.ofCaller(context).mentionsHiddenZone(warning.getText()))
+        .toList();
+  }
+
+  private static List<String> texts(List<StatusWarning> warnings) {
+    return warnings.stream().limit(SHOWN_MAX).map(StatusWarning::getText).toList();
+  }
+
+  private List<TextProblem> problems(Stream<StatusWarning> warnings) {
+    return visible(warnings).stream()
+        .map(each ->
+            TextProblem.newBuilder()
+                .setCode(each.getCode())
+                .setZone(each.getZone())
+                .setMessage(each.getText())
+                .build())
+        .toList();
+  }
+}

@@ -1,0 +1,231 @@
+package io.swarmdns.cluster.backup.vault;
+
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.RetentionTime;
+import io.swarmdns.backup.archive.StoredContents;
+import io.swarmdns.backup.care.Completion;
+import io.swarmdns.backup.care.Pace;
+import io.swarmdns.backup.care.Scrub;
+import io.swarmdns.backup.vault.BackupAges;
+import io.swarmdns.backup.vault.DirectoryVault;
+import io.swarmdns.backup.vault.Keeping;
+import io.swarmdns.backup.vault.OwnVault;
+import io.swarmdns.backup.vault.Retention;
+import io.swarmdns.cluster.backup.keys.BackupSigners;
+import io.swarmdns.cluster.node.ClusterContext;
+import io.swarmdns.proto.SignerKeys;
+import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.TaskMonitor;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Maintains this node's vault, including the copies of other nodes' backups. Deletes expired
+/// backups, periodically verifies all objects, and fetches damaged or missing objects from other
+/// nodes.
+public final class VaultMaintenance {
+  private static final Logger LOG = LoggerFactory.getLogger(VaultMaintenance.class);
+
+  /// Limits maintenance I/O, to leave disk and network capacity for queries and edits.
+  private static final Pace RATE_LIMIT = new Pace(20 << 20);
+
+  private static final Duration INITIAL_DELAY = Duration.ofMinutes(2);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
+  private static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
+
+  /// Verifying a large vault takes hours at the rate limit.
+  private static final Duration RUN_MAX = Duration.ofDays(1);
+
+  /// External vaults are pruned rarely, because object stores charge per request.
+  private static final Duration EXTERNAL_PRUNE_INTERVAL = Duration.ofDays(1);
+
+  private final ClusterContext context;
+  private final DirectoryVault vault;
+  private final VaultRegistry holders;
+  private final Options options;
+  private final TaskMonitor monitor = new TaskMonitor("vault maintenance").allow(RUN_MAX);
+
+  // Accessed by one thread at a time. The seconds are on the scale of BackupAges.
+  private long nextRunMillis;
+  private long prunedSeconds;
+  private long externalPrunedSeconds;
+
+  private volatile VaultHealth health = VaultHealth.UNKNOWN;
+
+  /// @param retention how long this node keeps backups
+  /// @param scrubEvery the interval at which all objects are read and verified
+  public record Options(Keeping retention, Duration scrubEvery) {}
+
+  /// @param vault this node's vault
+  /// @param holders the vaults from which missing objects can be fetched
+  public VaultMaintenance(
+      ClusterContext context, DirectoryVault vault, VaultRegistry holders, Options options) {
+    this.context = context;
+    this.vault = vault;
+    this.holders = holders;
+    this.options = options;
+  }
+
+  /// Starts periodic maintenance, until the node shuts down.
+  public void start() {
+    nextRunMillis =
+        context.clock().monotonic().millis()
+            + Math.min(INITIAL_DELAY.toMillis(), interval().toMillis());
+    prunedSeconds =
+        RetentionTime.of(context.state().settings())
+                .map(time -> time.state().getRetentionMillis())
+                .orElseGet(context.clock()::millis)
+            / 1000;
+    context
+        .timer()
+        .repeatOn("vault schedule", context.workers(), POLL_INTERVAL, POLL_INTERVAL, this::poll)
+        .allow(RUN_MAX);
+    context.timer().watch(monitor);
+  }
+
+  private Duration interval() {
+    return Duration.ofMinutes(Math.clamp(options.scrubEvery().toMinutes(), 1, 60));
+  }
+
+  /// Also runs early after a confirmed jump of the time.
+  private void poll() {
+    long now = context.clock().monotonic().millis();
+    var ages = ages();
+    if (now >= nextRunMillis
+        || ages.filter(it -> it.nowSeconds() - prunedSeconds > EXTERNAL_PRUNE_INTERVAL.toSeconds())
+            .isPresent()) {
+      boolean wasFailing = monitor.isFailing();
+      monitor.run(() -> maintain(ages));
+      // The first retry is immediate, because a peer may have pruned an object during the run.
+      var retry = wasFailing ? RETRY_INTERVAL : Duration.ZERO;
+      nextRunMillis = now + (monitor.isFailing() ? retry : interval()).toMillis();
+    }
+  }
+
+  /// Returns the longest time for which this node's vault or a bucket keeps a backup that is not
+  /// the newest.
+  public Duration longestRetention() {
+    return holders.locks().stream()
+        .reduce(options.retention().longest(), BinaryOperator.maxBy(Comparator.naturalOrder()));
+  }
+
+  /// Returns the result of the last maintenance run.
+  public VaultHealth health() {
+    return health;
+  }
+
+  private void maintain(Optional<BackupAges> ages) {
+    try {
+      if (ages.isPresent()) {
+        prunedSeconds = ages.get().nowSeconds();
+        prune(context.name(), vault, ages.get());
+        pruneExternal(ages.get());
+      }
+      var signer = BackupSigners.verificationKeys(context);
+      if (signer.isPresent()) {
+        scrub(signer.get());
+        repair(signer.get(), ages);
+      }
+    } catch (IOException | RuntimeException e) {
+      TaskMonitor.failRun(
+          LOG, "maintenance of this node's backup vault failed: {}", ExceptionText.of(e));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /// Returns an empty result while nothing may be deleted.
+  private Optional<BackupAges> ages() {
+    var cluster = context.state().settings();
+    var now = context.clock().trustedMillis();
+    if (now.isEmpty() || cluster.nodes().isEmpty()) {
+      return Optional.empty();
+    }
+    if (cluster.featureLevel() < FeatureLevel.RETENTION_TIME) {
+      return Optional.of(BackupAges.byCalendar(now.getAsLong() / 1000));
+    }
+    return RetentionTime.of(cluster)
+        .map(time ->
+            new BackupAges(
+                time.at(now.getAsLong()) / 1000, now.getAsLong() / 1000, time::createdMillis));
+  }
+
+  private void prune(String name, OwnVault from, BackupAges ages) throws IOException {
+    var retention = Retention.look(from, options.retention(), new StoredContents(), ages);
+    retention
+        .expiredPoints()
+        .forEach(point -> LOG.info("retention has ended for backup {} in vault {}", point, name));
+    int deleted = retention.apply();
+    if (deleted > 0) {
+      LOG.info("deleted {} expired or unused backup objects from vault {}", deleted, name);
+    }
+  }
+
+  /// Deletes expired backups from the external vaults. No node owns these vaults, so the leader of
+  /// group 0 prunes them. If the cluster has no permission to delete, retention is left to the
+  /// vault's operator.
+  private void pruneExternal(BackupAges ages) {
+    if (!context.log().status().isLeader()
+        || ages.nowSeconds() - externalPrunedSeconds < EXTERNAL_PRUNE_INTERVAL.toSeconds()) {
+      return;
+    }
+    externalPrunedSeconds = ages.nowSeconds();
+    holders
+        .externalVaults()
+        .forEach((name, external) -> {
+          try {
+            prune(name, external, ages);
+          } catch (IOException e) {
+            LOG.info("cannot delete expired backups from vault {}: {}", name, ExceptionText.of(e));
+          }
+        });
+  }
+
+  private void scrub(SignerKeys signer) throws IOException, InterruptedException {
+    var since = Duration.between(Scrub.last(vault), context.clock().instant());
+    if (since.abs().compareTo(options.scrubEvery()) < 0) {
+      return;
+    }
+    var outcome = Scrub.run(vault, signer, RATE_LIMIT);
+    if (outcome.damaged().isEmpty()) {
+      LOG.info("verified all {} backup objects on this node: none is damaged", outcome.objects());
+    } else {
+      LOG.error(
+          "{} of {} backup objects on this node are damaged: {}",
+          outcome.damaged().size(),
+          outcome.objects(),
+          outcome.damaged());
+    }
+  }
+
+  /// Fetches missing objects from other vaults. If this node holds a group's newest backup, the
+  /// group's older backups are fetched too.
+  private void repair(SignerKeys signer, Optional<BackupAges> ages)
+      throws IOException, InterruptedException {
+    // A node with a wrong signer has quarantined intact objects.
+    var sources = new ArrayList<>(holders.workingOthers());
+    sources.add(vault.quarantine());
+    var completion = new Completion(vault, sources, signer, RATE_LIMIT);
+    var missing = completion.mend();
+    int inherited = 0;
+    for (var saved : context.state().settings().backups().savedGroups().entrySet()) {
+      if (ages.isPresent() && saved.getValue().getNodesList().contains(context.name())) {
+        inherited += completion.inherit(saved.getKey(), options.retention(), ages.get());
+      }
+    }
+    if (inherited > 0) {
+      LOG.info("fetched {} older backups from other vaults", inherited);
+    }
+    if (!missing.isEmpty()) {
+      LOG.error(
+          "cannot repair backups: these objects are missing from all reachable vaults: {}",
+          missing);
+    }
+    health = new VaultHealth(Scrub.last(vault), missing.size());
+  }
+}

@@ -1,0 +1,113 @@
+package io.swarmdns.cluster.backup.restore;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.authority.state.ProposedVersions;
+import io.swarmdns.backup.archive.AmbiguousHistoryException;
+import io.swarmdns.backup.keys.IdentityFile;
+import io.swarmdns.backup.vault.DirectoryVault;
+import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.ZoneStore;
+import io.swarmdns.zone.store.ZoneValidator;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Verifies that the backups of each release can still be restored. The README beside the backups
+/// describes how they were created.
+@Tag("slow")
+class ReleasedBackupTest {
+  private static final String RELEASED = "/released/0.1.0";
+  private static final String PASSPHRASE = "golden files";
+
+  /// A restore time after the backup. Restored serials exceed all serials that the cluster could
+  /// have published by this time.
+  private static final long LATER_MILLIS = 1_800_000_000_000L;
+
+  private Path released() throws URISyntaxException {
+    return Path.of(Objects.requireNonNull(getClass().getResource(RELEASED)).toURI());
+  }
+
+  @Test
+  void aReleasedBackupIsRestored() throws Exception {
+    var identity =
+        IdentityFile.read(
+            Files.readString(released().resolve("golden.key")), PASSPHRASE.toCharArray());
+    var refused = new ArrayList<String>();
+    var snapshot = new ByteArrayOutputStream();
+    try (var backup =
+        ClusterRestore.open(
+            new DirectoryVault(released().resolve("backup")),
+            identity,
+            Long.MAX_VALUE,
+            LATER_MILLIS,
+            refused)) {
+      backup.writeTo(snapshot);
+      assertEquals(List.of(ZoneId.ofOrigin("signed.test.")), backup.signedZones());
+    }
+    assertEquals(List.of(), refused);
+    var store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
+    var state = new GroupState(store, new ProposedVersions(store));
+    state.restore(new ByteArrayInputStream(snapshot.toByteArray()), 1, 1);
+    var records = new TreeMap<String, Integer>();
+    for (var zone : store.current().zones()) {
+      records.put(zone.id().toString(), zone.current().recordCount());
+    }
+    // The last record of second.test was added after the restore point, so it comes from the
+    // journal.
+    assertEquals(Map.of("plain.test.", 8, "second.test.", 6, "signed.test.", 20), records);
+    assertTrue(state.history(ZoneId.ofOrigin("plain.test.")).orElseThrow().size() >= 5);
+    state.clear();
+    store.epochs().collect();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"56f926ae", "14d852be"})
+  void theJournalsOfLaterReleasesAreRestored(String release) throws Exception {
+    assertRestored(released().resolveSibling(release).resolve("backup"), List.of());
+  }
+
+  @Test
+  void aForkedVaultOfTheThirdReleaseIsAmbiguous() throws Exception {
+    var vault = released().resolveSibling("14d852be").resolve("forked");
+    assertThrows(AmbiguousHistoryException.class, () -> assertRestored(vault, List.of()));
+    assertRestored(vault, List.of("0-later", "1-later"));
+  }
+
+  @Test
+  void aLinkedForkIsResolvedWithoutTheOperator() throws Exception {
+    assertRestored(released().resolveSibling("0.2.0").resolve("forked"), List.of());
+  }
+
+  private static void assertRestored(Path vault, List<String> branches) throws IOException {
+    var identity =
+        IdentityFile.read(
+            Files.readString(vault.resolveSibling("golden.key")), PASSPHRASE.toCharArray());
+    try (var backup =
+        ClusterRestore.open(
+            new DirectoryVault(vault),
+            identity,
+            branches,
+            Long.MAX_VALUE,
+            LATER_MILLIS,
+            new ArrayList<>())) {
+      assertEquals(Map.of("g0.test.", 1, "g1.test.", 1), RestoreProbe.restore(backup));
+    }
+  }
+}
