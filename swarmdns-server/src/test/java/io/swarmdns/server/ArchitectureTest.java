@@ -199,13 +199,14 @@ class ArchitectureTest {
   /// dnsjava parses rare record types and public keys, and provides the mnemonics for the metrics
   /// and the query log.
   @Test
-  void dnsjavaStaysInTheTextSignAndObservePackages() {
+  void dnsjavaStaysInItsPackages() {
     noClasses()
         .that()
         .resideOutsideOfPackages(
             "io.swarmdns.zone.text",
             "io.swarmdns.zone.sign",
-            SERVER + ".observe",
+            SERVER + ".metrics",
+            SERVER + ".querylog",
             "io.swarmdns.testkit..")
         .should()
         .dependOnClassesThat()
@@ -237,7 +238,9 @@ class ArchitectureTest {
             SERVER + ".daemon",
             "io.swarmdns.transport..",
             SERVER + ".log",
-            SERVER + ".observe",
+            SERVER + ".metrics",
+            SERVER + ".querylog",
+            SERVER + ".status",
             SERVER + ".zones",
             "io.netty..")
         .check(CLASSES);

@@ -49,7 +49,7 @@ import io.swarmdns.cluster.request.TransferProxyService;
 import io.swarmdns.cluster.request.UpdateForwardHandler;
 import io.swarmdns.cluster.request.UpdateHandler;
 import io.swarmdns.cluster.status.NodeWarning;
-import io.swarmdns.server.observe.SecondarySummary;
+import io.swarmdns.server.metrics.SecondarySummary;
 import io.swarmdns.server.warning.NodeWarnings;
 import io.swarmdns.system.TaskFailure;
 import io.swarmdns.zone.store.ServedZones;

@@ -1,8 +1,8 @@
 package io.swarmdns.server.daemon;
 
 import io.swarmdns.cluster.status.NodeWarning;
-import io.swarmdns.server.observe.ClusterReadiness;
-import io.swarmdns.server.observe.NodeStatus;
+import io.swarmdns.server.status.ClusterReadiness;
+import io.swarmdns.server.status.NodeStatus;
 import io.swarmdns.server.warning.NodeWarnings;
 import io.swarmdns.server.zones.LoadReport;
 import io.swarmdns.zone.name.ZoneId;

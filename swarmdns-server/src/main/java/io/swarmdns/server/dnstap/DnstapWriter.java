@@ -1,7 +1,7 @@
 package io.swarmdns.server.dnstap;
 
 import io.swarmdns.server.config.DnstapSection;
-import io.swarmdns.server.observe.RotatingFile;
+import io.swarmdns.server.querylog.RotatingFile;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.RateLimitedLogger;
 import io.swarmdns.system.TaskFailure;

@@ -2,8 +2,8 @@ package io.swarmdns.server.warning;
 
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.cluster.status.NodeWarning;
-import io.swarmdns.server.observe.EngineCounters;
-import io.swarmdns.server.observe.FrontendMetrics;
+import io.swarmdns.server.metrics.EngineCounters;
+import io.swarmdns.server.metrics.FrontendMetrics;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
 import io.swarmdns.zone.answer.QueryEvent;
 import io.swarmdns.zone.name.Rcode;

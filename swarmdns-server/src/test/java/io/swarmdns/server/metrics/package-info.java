@@ -1,0 +1,4 @@
+@NullMarked
+package io.swarmdns.server.metrics;
+
+import org.jspecify.annotations.NullMarked;

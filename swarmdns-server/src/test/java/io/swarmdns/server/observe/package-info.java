@@ -1,4 +1,0 @@
-@NullMarked
-package io.swarmdns.server.observe;
-
-import org.jspecify.annotations.NullMarked;
