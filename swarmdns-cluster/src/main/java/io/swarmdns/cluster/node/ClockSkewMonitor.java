@@ -1,13 +1,11 @@
 package io.swarmdns.cluster.node;
 
-import io.swarmdns.cluster.recovery.RecoveryMonitor;
 import io.swarmdns.peer.channel.PeerPoller;
 import io.swarmdns.peer.enrolment.NodeStatusClient;
 import io.swarmdns.peer.identity.ClockSkew;
 import io.swarmdns.peer.identity.HostPort;
 import io.swarmdns.system.SharedTimer;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +29,7 @@ public final class ClockSkewMonitor {
   private static final Duration SKEWED_POLL_INTERVAL = Duration.ofSeconds(10);
 
   /// Enough nodes to expect a majority with correct clocks.
-  private static final int POLLED_NODES_MAX = 16;
+  public static final int POLLED_NODES_MAX = 16;
 
   /// Unreachable nodes time out only a few at a time.
   private static final Duration POLL_MAX = Duration.ofMinutes(5);
@@ -58,42 +56,6 @@ public final class ClockSkewMonitor {
     this.controlPorts = controlPorts;
     this.query = query;
     this.workers = workers;
-  }
-
-  /// Creates a monitor for all members of the log of group 0, including members that are
-  /// unreachable on their other ports.
-  public static ClockSkewMonitor of(ClusterContext context) {
-    var poller = context.poller();
-    var identity = context.trust().identity();
-    var standing = new NodeStatusClient(identity, context.clock());
-    return new ClockSkewMonitor(
-        context.name(),
-        () -> controlPorts(context),
-        control ->
-            offset(poller, control, context.clock())
-                .or(() -> poller.connect(() -> standing.clock(control))),
-        context.workers());
-  }
-
-  private static Optional<NodeStatusClient.ClockOffset> offset(
-      PeerPoller poller, HostPort control, InstantSource clock) {
-    long sentMillis = clock.millis();
-    var reply = poller.ping(control).filter(peer -> peer.message().getTimeMillis() != 0);
-    long middleMillis = (sentMillis + clock.millis()) / 2;
-    return reply.map(peer ->
-        new NodeStatusClient.ClockOffset(
-            peer.node(), Duration.ofMillis(peer.message().getTimeMillis() - middleMillis)));
-  }
-
-  static List<HostPort> controlPorts(ClusterContext context) {
-    if (context.options().isStandalone()) {
-      return List.of();
-    }
-    var own = new HostPort(context.options().host(), context.options().controlPort());
-    return context.log().status().members().stream()
-        .flatMap(member -> RecoveryMonitor.controlAddress(member).stream())
-        .filter(control -> !control.equals(own))
-        .toList();
   }
 
   /// Returns the result of the last poll.

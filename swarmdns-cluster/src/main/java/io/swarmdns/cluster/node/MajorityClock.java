@@ -1,6 +1,5 @@
 package io.swarmdns.cluster.node;
 
-import io.swarmdns.peer.channel.PeerPoller;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -12,11 +11,8 @@ import java.util.function.Supplier;
 /// Determines the time that more than half of the reachable nodes' clocks have reached. The clocks
 /// are read on demand, and then continued for a few seconds with the monotonic clock, so a step of
 /// this node's clock counts as only one vote. Thread-safe.
-public final class MajorityClock {
+final class MajorityClock {
   private static final Duration READING_AGE_MAX = Duration.ofSeconds(5);
-
-  /// Enough nodes to expect a majority with correct clocks.
-  private static final int POLLED_NODES_MAX = 16;
 
   private final InstantSource calendar;
   private final InstantSource monotonic;
@@ -33,30 +29,6 @@ public final class MajorityClock {
     this.calendar = calendar;
     this.monotonic = monotonic;
     this.otherOffsets = otherOffsets;
-  }
-
-  /// Makes a node's clock consult the other nodes.
-  public static void connect(ClusterContext context) {
-    var monotonic = context.clock().monotonic();
-    context.clock().setOtherClocks(() -> readOffsets(context, monotonic));
-  }
-
-  /// A reply counts from its arrival, so the network's delay can only make a clock appear late.
-  private static List<Long> readOffsets(ClusterContext context, InstantSource monotonic) {
-    var poller = context.poller();
-    var live =
-        ClockSkewMonitor.controlPorts(context).stream()
-            .filter(poller::isConnected)
-            .limit(POLLED_NODES_MAX)
-            .toList();
-    return PeerPoller.callAll(
-        live,
-        control ->
-            poller
-                .ping(control)
-                .map(reply -> reply.message().getTimeMillis())
-                .filter(millis -> millis != 0)
-                .map(millis -> millis - monotonic.millis()));
   }
 
   /// See [io.swarmdns.system.NodeClock#majorityMillis].

@@ -35,7 +35,7 @@ final class NodeCertificateSource implements CertificateRenewal.Source {
   NodeCertificateSource(ClusterContext context, List<HostPort> seeds) {
     this.seeds = seeds;
     this.context = context;
-    clocks = ClockSkewMonitor.of(context);
+    clocks = new PeerClocks(context).newSkewMonitor();
   }
 
   @Override

@@ -39,7 +39,7 @@ import io.swarmdns.authority.xfrout.IxfrSource;
 import io.swarmdns.authority.xfrout.XfrResponder;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.cluster.node.ClusterNode;
-import io.swarmdns.cluster.node.MajorityClock;
+import io.swarmdns.cluster.node.PeerClocks;
 import io.swarmdns.cluster.relay.RelayedQueryResponder;
 import io.swarmdns.cluster.request.DnsRequestHandler;
 import io.swarmdns.cluster.request.ForwardedRequestService;
@@ -159,7 +159,7 @@ final class AuthorityServices {
     new DrainExpiryJob(jobs, context.clock()).start();
     steering = Optional.of(steeredNames);
 
-    MajorityClock.connect(context);
+    new PeerClocks(context).connect();
     var timed = new TimedChangeJob(jobs, context.clock());
     timed.start();
     timedChanges = Optional.of(timed);

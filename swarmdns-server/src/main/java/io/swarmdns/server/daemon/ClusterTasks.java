@@ -25,10 +25,10 @@ import io.swarmdns.cluster.backup.vault.VaultMaintenance;
 import io.swarmdns.cluster.backup.vault.VaultRegistry;
 import io.swarmdns.cluster.backup.vault.VaultService;
 import io.swarmdns.cluster.health.PoolHealth;
-import io.swarmdns.cluster.node.ClockSkewMonitor;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.cluster.node.ClusterHealth;
 import io.swarmdns.cluster.node.ClusterNode;
+import io.swarmdns.cluster.node.PeerClocks;
 import io.swarmdns.cluster.node.RetentionJob;
 import io.swarmdns.cluster.node.StandaloneZoneImporter;
 import io.swarmdns.cluster.relay.RelayEndpoints;
@@ -151,7 +151,7 @@ final class ClusterTasks {
           new DnssecKeyEscrow(context).start();
           new IssuerKeyReconciler(context).start();
           new RetentionJob(context, maintenance::longestRetention).start();
-          var clocks = ClockSkewMonitor.of(context);
+          var clocks = new PeerClocks(context).newSkewMonitor();
           clocks.start(context.timer(), context.clock());
           view = Optional.of(new ClusterHealth(context, clocks));
           var admin =
