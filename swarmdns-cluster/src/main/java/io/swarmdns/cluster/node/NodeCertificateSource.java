@@ -53,7 +53,7 @@ final class NodeCertificateSource implements CertificateRenewal.Source {
     try {
       return requestAsMember(signingRequest);
     } catch (IOException e) {
-      var addresses = new LinkedHashSet<>(ClockSkewMonitor.controlPorts(context));
+      var addresses = new LinkedHashSet<>(new PeerClocks(context).controlPorts());
       addresses.addAll(RemovalHandler.controlPorts(seeds));
       addresses.remove(new HostPort(context.options().host(), context.options().controlPort()));
       var identity = context.trust().identity();

@@ -36,7 +36,7 @@ public record PeerClocks(ClusterContext context) {
             peer.node(), Duration.ofMillis(peer.message().getTimeMillis() - middleMillis)));
   }
 
-  private List<HostPort> controlPorts() {
+  List<HostPort> controlPorts() {
     if (context.options().isStandalone()) {
       return List.of();
     }
