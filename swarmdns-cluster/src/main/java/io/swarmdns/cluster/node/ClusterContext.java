@@ -6,6 +6,7 @@ import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.cluster.clock.ClockMonitor;
 import io.swarmdns.cluster.replica.HolderChannels;
 import io.swarmdns.cluster.replica.Peers;
 import io.swarmdns.cluster.storage.ClusterFiles;

@@ -7,6 +7,7 @@ import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.ChangeSources;
 import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.cluster.clock.ClockSkewMonitor;
 import io.swarmdns.cluster.status.ClusterSummary;
 import io.swarmdns.cluster.status.HealthSnapshot;
 import io.swarmdns.cluster.status.NodeWarning;

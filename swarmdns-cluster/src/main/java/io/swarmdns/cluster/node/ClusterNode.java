@@ -17,6 +17,7 @@ import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.cluster.audit.AuditLogger;
+import io.swarmdns.cluster.clock.ClockMonitor;
 import io.swarmdns.cluster.recovery.DuplicateNodeGuard;
 import io.swarmdns.cluster.recovery.RecoveryMonitor;
 import io.swarmdns.cluster.recovery.RecoveryService;

@@ -1,6 +1,7 @@
 package io.swarmdns.cluster.node;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.cluster.clock.ClockSkewMonitor;
 import io.swarmdns.peer.enrolment.EnrolmentClient;
 import io.swarmdns.peer.identity.CertificateRenewal;
 import io.swarmdns.peer.identity.Certificates;

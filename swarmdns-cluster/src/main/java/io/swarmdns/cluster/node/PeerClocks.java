@@ -1,5 +1,6 @@
 package io.swarmdns.cluster.node;
 
+import io.swarmdns.cluster.clock.ClockSkewMonitor;
 import io.swarmdns.cluster.recovery.RecoveryMonitor;
 import io.swarmdns.peer.channel.PeerPoller;
 import io.swarmdns.peer.enrolment.NodeStatusClient;

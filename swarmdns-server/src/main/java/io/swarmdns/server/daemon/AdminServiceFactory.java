@@ -17,7 +17,7 @@ import io.swarmdns.authority.notify.NotifyService;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.xfrin.ZoneComparer;
 import io.swarmdns.cluster.backup.vault.ClusterVaults;
-import io.swarmdns.cluster.node.ClockSkewMonitor;
+import io.swarmdns.cluster.clock.ClockSkewMonitor;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.cluster.node.ControlServices;
 import io.swarmdns.cluster.stats.NodeStatistics;

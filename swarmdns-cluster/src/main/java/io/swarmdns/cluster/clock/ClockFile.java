@@ -1,4 +1,4 @@
-package io.swarmdns.cluster.node;
+package io.swarmdns.cluster.clock;
 
 import io.swarmdns.cluster.replica.LeaderContact;
 import io.swarmdns.cluster.storage.ClusterFiles;
@@ -27,7 +27,7 @@ public final class ClockFile implements AutoCloseable {
 
   /// @param lastMillis the last reading of the clock
   /// @param expectedMillis the last trusted reading, plus the running time since
-  record State(long lastMillis, long expectedMillis, long probationMillis) {}
+  public record State(long lastMillis, long expectedMillis, long probationMillis) {}
 
   public ClockFile(ClusterFiles files) {
     file = files.dataDirectory().resolve("clock");

@@ -1,4 +1,4 @@
-package io.swarmdns.cluster.node;
+package io.swarmdns.cluster.clock;
 
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.cluster.status.NodeWarning;
@@ -90,7 +90,7 @@ public final class ClockMonitor implements NodeClock, AutoCloseable {
     file.write(this::state);
   }
 
-  synchronized ClockFile.State state() {
+  public synchronized ClockFile.State state() {
     update();
     return new ClockFile.State(lastMillis, expectedMillis, probationMillis);
   }
@@ -128,7 +128,7 @@ public final class ClockMonitor implements NodeClock, AutoCloseable {
 
   /// Ends the doubt after a step or a downtime, if the clock agrees with a recent trusted time. A
   /// new or restored node has no saved reading, and therefore expects that time.
-  synchronized void confirm(long trustedMillis) {
+  public synchronized void confirm(long trustedMillis) {
     update();
     if (isNear(lastMillis, trustedMillis)) {
       expectedMillis = lastMillis;
@@ -158,7 +158,7 @@ public final class ClockMonitor implements NodeClock, AutoCloseable {
   }
 
   /// @param offsets queries the other nodes; see [MajorityClock]
-  void setOtherClocks(Supplier<List<Long>> offsets) {
+  public void setOtherClocks(Supplier<List<Long>> offsets) {
     majority = new MajorityClock(calendar, monotonic, offsets);
   }
 

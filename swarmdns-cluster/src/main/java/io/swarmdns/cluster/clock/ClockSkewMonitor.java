@@ -1,4 +1,4 @@
-package io.swarmdns.cluster.node;
+package io.swarmdns.cluster.clock;
 
 import io.swarmdns.peer.channel.PeerPoller;
 import io.swarmdns.peer.enrolment.NodeStatusClient;
@@ -47,7 +47,7 @@ public final class ClockSkewMonitor {
   /// @param controlPorts supplies the control ports of the other nodes
   /// @param query queries one node for its time, and blocks
   /// @param workers runs the blocking queries
-  ClockSkewMonitor(
+  public ClockSkewMonitor(
       String name,
       Supplier<List<HostPort>> controlPorts,
       Function<HostPort, Optional<NodeStatusClient.ClockOffset>> query,
@@ -64,7 +64,7 @@ public final class ClockSkewMonitor {
   }
 
   /// Queries the nodes in parallel. Blocks for a few seconds if a node does not respond.
-  ClockSkew poll() {
+  public ClockSkew poll() {
     var answers =
         PeerPoller.callAll(controlPorts.get().stream().limit(POLLED_NODES_MAX).toList(), query);
     var ahead = new HashMap<String, Duration>();

@@ -1,4 +1,4 @@
-package io.swarmdns.cluster.node;
+package io.swarmdns.cluster.clock;
 
 import java.time.Duration;
 import java.time.InstantSource;

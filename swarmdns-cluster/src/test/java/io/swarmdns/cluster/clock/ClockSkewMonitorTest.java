@@ -1,4 +1,4 @@
-package io.swarmdns.cluster.node;
+package io.swarmdns.cluster.clock;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
