@@ -40,6 +40,10 @@ final class NativeTcpStream implements EpollIoHandle, StreamSocket {
   /// Response bytes that the kernel has not accepted yet.
   private @Nullable ByteBuf unsent;
 
+  /// The first event may belong to a connection with the same descriptor that was evicted during
+  /// the same wakeup, so that event never closes a paused connection. epoll repeats a real error.
+  private boolean hasHadEvent;
+
   private boolean reading = true;
   private boolean finishing;
 
@@ -98,9 +102,10 @@ final class NativeTcpStream implements EpollIoHandle, StreamSocket {
       sendMore();
     } else if (reading) {
       read();
-    } else {
+    } else if (hasHadEvent) {
       close(); // reading is paused, so the event is an error or a reset
     }
+    hasHadEvent = true;
   }
 
   /// Resets the connection after an exception. The event loop must survive any connection, and a

@@ -1,8 +1,10 @@
 package io.swarmdns.transport.tcp;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
+import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.transport.Engines;
 import io.swarmdns.transport.FakeRelay;
 import io.swarmdns.transport.Frontends;
@@ -56,6 +58,46 @@ class NativeTcpListenerTest extends TcpContract {
     }
   }
 
+  /// One wakeup of the event loop reports the listener and then an idle connection. The first new
+  /// connection evicts the idle one, and the second inherits its descriptor and its pending event.
+  @Test
+  void aConnectionIgnoresThePendingEventOfAnEvictedConnection() throws Exception {
+    FakeRelay relay = new FakeRelay();
+    FrontendOptions options =
+        FrontendOptions.on(UdpContract.address("127.0.0.1", 0))
+            .withTransport(transport())
+            .withEventLoops(1)
+            .withStreams(StreamOptions.DEFAULTS.withMaxConnections(1));
+    try (Frontends frontends =
+            Frontends.start(options, Engines::withRemoteZones, relay, Engines::recordLoopFailure);
+        StreamClient idle = StreamClient.connect(frontends.tcpAddresses().getFirst())) {
+      awaitOpen(frontends, 1);
+      CountDownLatch released = blockEventLoop(frontends);
+      try (StreamClient _ = StreamClient.connect(frontends.tcpAddresses().getFirst());
+          StreamClient second = StreamClient.connect(frontends.tcpAddresses().getFirst())) {
+        second.send(Queries.pipeline(0, 100)); // enough relayed queries to pause reading
+        idle.send((byte) 0);
+        released.countDown();
+        relay.next().answer();
+        assertEquals(0, Queries.id(second.receive()));
+      }
+    }
+  }
+
+  /// Returns when the first event loop is waiting for the returned latch.
+  private static CountDownLatch blockEventLoop(Frontends frontends) throws InterruptedException {
+    CountDownLatch blocked = new CountDownLatch(1);
+    CountDownLatch released = new CountDownLatch(1);
+    var loop = frontends.loops().getFirst().eventLoop();
+    var _ =
+        loop.submit(() -> {
+          blocked.countDown();
+          return released.await(Poll.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        });
+    blocked.await();
+    return released;
+  }
+
   /// The event loop has thousands of connection resets pending before the datagram arrives.
   @Test
   void aDatagramDoesNotWaitForThousandsOfConnections() throws Exception {
@@ -87,15 +129,14 @@ class NativeTcpListenerTest extends TcpContract {
       connections.add(StreamClient.connect(frontends.tcpAddresses().getFirst()));
     }
     awaitOpen(frontends, CONNECTIONS);
-    CountDownLatch goOn = new CountDownLatch(1);
-    var _ = frontends.loops().getFirst().eventLoop().submit(() -> goOn.await(10, TimeUnit.SECONDS));
+    CountDownLatch released = blockEventLoop(frontends);
     for (StreamClient connection : connections) {
       connection.reset(); // a normal close would occupy the port for a minute
     }
     byte[] query = Queries.query(1);
     client.send(new DatagramPacket(query, query.length));
     long before = UdpContract.total(frontends, Counter.TCP_CLOSED);
-    goOn.countDown();
+    released.countDown();
     client.receive(new DatagramPacket(new byte[512], 512));
     long closed = UdpContract.total(frontends, Counter.TCP_CLOSED) - before;
     awaitOpen(frontends, 0);
