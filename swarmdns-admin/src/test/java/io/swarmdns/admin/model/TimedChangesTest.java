@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -171,8 +170,8 @@ class TimedChangesTest extends SettingsFilesFixture {
 
   @Test
   void aRetryCreatesOneChange() throws Exception {
-    var id =
-        "--request-id " + HexFormat.of().formatHex(cluster.holder().node.requestId().toByteArray());
+    // This is not a version 7 UUID, so swarmctl sends no creation time.
+    var id = "--request-id 0123456789ab4def8123456789abcdef";
     var line = "record add a.test @ TXT one --for 1h " + id;
     var output = ctl(0, line);
     var repeated = ctl(0, line);
