@@ -157,6 +157,10 @@ public final class TestNode implements AutoCloseable {
   public volatile Caller caller = OWNER;
   volatile boolean hasIssuerKey = true;
   public volatile Sleeper sleeper = _ -> {};
+
+  /// Receives the server's context of each call.
+  volatile Consumer<Context> callListener = _ -> {};
+
   public final AtomicLong clockAheadMillis;
 
   volatile ClockSkew clocks = new ClockSkew(Map.of());
@@ -507,6 +511,7 @@ public final class TestNode implements AutoCloseable {
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
         ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+      callListener.accept(Context.current());
       var from = headers.get(NODE);
       return Contexts.interceptCall(
           Context.current().withValue(Caller.KEY, from == null ? caller : node(from)),

@@ -261,11 +261,13 @@ class ZoneMovesTest {
   void aMoveContinuesAfterItsCallIsCancelled() throws Exception {
     assertCommitted(edit(n1, createZone("example.", 1)));
     var request = MoveZoneRequest.newBuilder().setOrigin("example").setGroup(2).build();
+    var serverCall = new CompletableFuture<Context>();
+    n1.callListener = serverCall::complete;
     try (var call = Context.current().withCancellation()) {
       n1.sleeper =
-          gracePeriod -> {
+          _ -> {
             call.cancel(new TimeoutException());
-            Thread.sleep(gracePeriod); // The cancellation reaches the server in the meantime.
+            Poll.until("the server has noticed the cancellation", serverCall.join()::isCancelled);
           };
       call.run(
           () -> assertFails(Status.Code.DEADLINE_EXCEEDED, "", () -> n1.admin().moveZone(request)));

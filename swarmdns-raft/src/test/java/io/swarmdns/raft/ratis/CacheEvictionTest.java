@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.swarmdns.testkit.time.Poll;
 import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -18,6 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class CacheEvictionTest {
   /// Enough entries to fill more closed segments than the cache can hold.
   private static final int ENTRIES = 20;
+
+  private static final String LOG_PACKAGE = RaftLog.class.getPackageName();
 
   /// The test holds the read lock so that both threads queue for the write lock, the closing thread
   /// first. Without [RatisThreads#stopCacheEviction] the log never closes, and its directory stays
@@ -40,8 +40,9 @@ final class CacheEvictionTest {
         try (var _ = log.readLock()) {
           isLocked.complete(null);
           Poll.until(
-              "a thread waits for the lock", () -> closed.isDone() || isWaitingIn("writeLock"));
-          isClosing = isWaitingIn("writeLock", "close");
+              "a thread waits for the lock",
+              () -> closed.isDone() || WaitingThreads.anyIn(LOG_PACKAGE, "writeLock"));
+          isClosing = WaitingThreads.anyIn(LOG_PACKAGE, "writeLock", "close");
           for (long index = 1; isClosing && index <= log.getLastCommittedIndex(); index++) {
             var _ = log.get(index); // a cache miss wakes the eviction thread
           }
@@ -53,17 +54,5 @@ final class CacheEvictionTest {
       cluster.propose("after the restart");
       assertEquals(ENTRIES + 1, cluster.machine("n0").size());
     }
-  }
-
-  /// Returns whether a waiting thread has all these methods of the log on its stack.
-  private static boolean isWaitingIn(String... methods) {
-    return Thread.getAllStackTraces().entrySet().stream()
-        .filter(thread -> thread.getKey().getState() == Thread.State.WAITING)
-        .anyMatch(thread ->
-            Arrays.stream(thread.getValue())
-                .filter(frame -> frame.getClassName().startsWith(RaftLog.class.getPackageName()))
-                .map(StackTraceElement::getMethodName)
-                .toList()
-                .containsAll(List.of(methods)));
   }
 }

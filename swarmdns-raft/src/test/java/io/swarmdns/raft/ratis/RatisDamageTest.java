@@ -460,7 +460,11 @@ final class RatisDamageTest {
             }
           });
       cluster.await("the log is closing", () -> node.log.status().role() == LogRole.NONE);
-      Thread.sleep(200); // let the engine start waiting for its last entry
+      cluster.await(
+          "the engine waits for its last entry",
+          () ->
+              WaitingThreads.anyIn(
+                  "org.apache.ratis.server.impl.StateMachineUpdater", "stopAndJoin"));
     }
     cluster.await(
         "the log has stopped", () -> node.log.status().health() instanceof LogHealth.Stopped);
