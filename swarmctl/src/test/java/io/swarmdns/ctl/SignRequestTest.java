@@ -1,5 +1,6 @@
 package io.swarmdns.ctl;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -19,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -103,14 +105,14 @@ class SignRequestTest {
     assertTrue(sign("--new-key", path("keys")).contains("new KSK"));
     byte[] first = signer();
     sign("--key", generatedKeyFile());
-    assertEquals(KeyData.tag(first), KeyData.tag(signer()));
+    assertArrayEquals(first, signer());
     var pem =
         Base64.getMimeEncoder().encodeToString(algorithm.generate().getPrivate().getEncoded());
     Files.writeString(
         directory.resolve("key.pem"),
         "-----BEGIN PRIVATE KEY-----\n" + pem + "\n-----END PRIVATE KEY-----\n");
     sign("--key", path("key.pem"));
-    assertNotEquals(KeyData.tag(first), KeyData.tag(signer()));
+    assertFalse(Arrays.equals(first, signer()));
   }
 
   @Test

@@ -37,7 +37,7 @@ class KillTest {
 
   @Test
   void acknowledgedBackupsSurviveAKillAtAnyMoment() throws Exception {
-    long seed = System.nanoTime();
+    long seed = Long.getLong("tests.seed", 1);
     var moments = new Random(seed);
     var vault = new DirectoryVault(directory.resolve("vault"));
     long newest = 0;

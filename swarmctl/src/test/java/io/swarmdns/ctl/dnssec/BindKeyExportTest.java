@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import io.swarmdns.proto.SigningKey.Stage;
 import io.swarmdns.proto.ZoneKeyPair;
+import io.swarmdns.testkit.random.SeededSecureRandom;
 import io.swarmdns.zone.sign.SigningAlgorithm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -20,11 +22,13 @@ import org.junit.jupiter.api.io.TempDir;
 class BindKeyExportTest {
   private static final Instant NOW = Instant.parse("2027-01-01T00:00:00Z");
 
+  private final SecureRandom random = new SeededSecureRandom(1);
+
   @TempDir private Path directory;
 
-  private static ZoneKeyPair key(int flags, Stage zsk, Stage ksk) {
+  private ZoneKeyPair key(int flags, Stage zsk, Stage ksk) {
     var algorithm = SigningAlgorithm.ED25519;
-    var pair = algorithm.generate();
+    var pair = algorithm.generate(random);
     return ZoneKeyPair.newBuilder()
         .setFlags(flags)
         .setAlgorithm(algorithm.number())

@@ -23,6 +23,7 @@ import io.swarmdns.proto.SigningKey.Stage;
 import io.swarmdns.proto.SigningPolicy;
 import io.swarmdns.proto.ZoneKeyPair;
 import io.swarmdns.system.NodeClock;
+import io.swarmdns.testkit.random.SeededSecureRandom;
 import io.swarmdns.zone.check.ZoneChecks;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
@@ -73,19 +74,15 @@ class ImportedKeysTest {
   private long nowMillis = Instant.parse("2027-01-01T00:00:00Z").toEpochMilli();
   private final NodeClock clock = () -> Instant.ofEpochMilli(nowMillis);
   private final NameHash hasher = NameHash.random();
-  private final ZoneKeySealer sealer =
-      new ZoneKeySealer(() -> Optional.of(new byte[32]), new SecureRandom());
+  private final SecureRandom random = new SeededSecureRandom(1);
+  private final ZoneKeySealer sealer = new ZoneKeySealer(() -> Optional.of(new byte[32]), random);
   private final Setting seal = sealer.newSeal().orElseThrow();
   private int level = FeatureLevel.DNSSEC_SAFETY;
   private final ZoneKeyGenerator generator =
-      new ZoneKeyGenerator(this::settings, sealer, clock, new SecureRandom());
+      new ZoneKeyGenerator(this::settings, sealer, clock, random);
   private final ZoneStore store = new ZoneStore(hasher, new ZoneChecks(hasher));
 
   private record Key(SigningAlgorithm algorithm, int flags, KeyPair pair) {
-    Key(SigningAlgorithm algorithm, int flags) {
-      this(algorithm, flags, algorithm.generate());
-    }
-
     byte[] data() {
       return KeyData.of(flags, algorithm.number(), algorithm.publicKeyData(pair.getPublic()));
     }
@@ -104,6 +101,10 @@ class ImportedKeysTest {
           .setPrivateKey(ByteString.copyFrom(pair.getPrivate().getEncoded()))
           .build();
     }
+  }
+
+  private Key newKey(SigningAlgorithm algorithm, int flags) {
+    return new Key(algorithm, flags, algorithm.generate(random));
   }
 
   private Settings settings() {
@@ -206,7 +207,7 @@ class ImportedKeysTest {
 
   @Test
   void aSingleKeyWithoutTheSepFlagIsACsk() {
-    var key = new Key(P256, 256);
+    var key = newKey(P256, 256);
     sign(List.of(key), List.of(key), List.of(key));
     var zone = store(match(key, key));
     assertRoles("ACTIVE ACTIVE", zone, key);
@@ -218,8 +219,8 @@ class ImportedKeysTest {
 
   @Test
   void theDsDecidesWhetherAZskAlsoSignsTheKeys() {
-    var ksk = new Key(P256, 257);
-    var zsk = new Key(P256, 256);
+    var ksk = newKey(P256, 257);
+    var zsk = newKey(P256, 256);
     sign(List.of(ksk, zsk), List.of(ksk, zsk), List.of(zsk));
     var keys = match(ksk, zsk);
     assertRoles("ACTIVE -", store(keys.withParentDs(ds(ksk))), zsk);
@@ -237,9 +238,9 @@ class ImportedKeysTest {
 
   @Test
   void everyAlgorithmSignsTheZoneAndTheKeys() {
-    var ksk = new Key(P256, 257);
-    var zsk = new Key(P256, 256);
-    var other = new Key(ED25519, 257);
+    var ksk = newKey(P256, 257);
+    var zsk = newKey(P256, 256);
+    var other = newKey(ED25519, 257);
     sign(List.of(ksk, zsk, other), List.of(ksk, other), List.of(zsk));
     var zone = store(match(ksk, zsk, other).withParentDs(ds(ksk)));
     assertRoles("ACTIVE ACTIVE", zone, other);
@@ -249,10 +250,10 @@ class ImportedKeysTest {
 
   @Test
   void revokedAndIdleKeysStayPublishedAndRetiredFilesAreNamed() {
-    var csk = new Key(P256, 257);
-    var revoked = new Key(P256, 385);
-    var idle = new Key(P256, 256);
-    var retired = new Key(P256, 256);
+    var csk = newKey(P256, 257);
+    var revoked = newKey(P256, 385);
+    var idle = newKey(P256, 256);
+    var retired = newKey(P256, 256);
     sign(List.of(csk, revoked, idle), List.of(csk, revoked), List.of(csk));
     var keys = match(retired, csk, revoked, idle);
     assertThrows(IllegalArgumentException.class, () -> keys.withParentDs(ds(revoked)));
@@ -271,9 +272,9 @@ class ImportedKeysTest {
 
   /// Returns a key with the same tag as `other`. Reserved flag bits, which resolvers ignore, adjust
   /// the tag, so that few keys must be generated.
-  private static Key colliding(Key other, int flags) {
+  private Key colliding(Key other, int flags) {
     while (true) {
-      var plain = new Key(P256, flags);
+      var plain = newKey(P256, flags);
       int extra = (other.tag() - plain.tag()) & 0xfe7e;
       var key = new Key(P256, flags | extra, plain.pair());
       if (key.tag() == other.tag()) {
@@ -284,7 +285,7 @@ class ImportedKeysTest {
 
   @Test
   void keysWithTheSameTagKeepTheirOwnRoles() {
-    var ksk = new Key(P256, 257);
+    var ksk = newKey(P256, 257);
     var zsk = colliding(ksk, 256);
     sign(List.of(ksk, zsk), List.of(ksk), List.of(zsk));
     var zone = store(match(zsk, ksk).withParentDs(ds(ksk)));
@@ -316,7 +317,7 @@ class ImportedKeysTest {
 
   @Test
   void anEditDoesNotMixUpTheSignaturesOfKeysWithTheSameTag() {
-    var one = new Key(P256, 257);
+    var one = newKey(P256, 257);
     var both = List.of(one, colliding(one, 257));
     var plan = sign(both, both, both);
     store.signBy(_ -> Optional.of(new EditSigner(plan, hasher)));
@@ -333,7 +334,7 @@ class ImportedKeysTest {
 
   @Test
   void editsWaitUntilAnImportedChainHasBeenRebuilt() {
-    var key = List.of(new Key(P256, 257));
+    var key = List.of(newKey(P256, 257));
     var plan = sign(key, key, key);
     store.signBy(_ -> Optional.of(new EditSigner(plan, hasher, EditSigner.ChainSource.IMPORTED)));
     var refused = assertInstanceOf(Commit.Refused.class, store.commit(List.of(edit("a."))));
@@ -342,7 +343,7 @@ class ImportedKeysTest {
 
   @Test
   void aRepeatedImportMustHaveTheSameKeys() {
-    var key = new Key(P256, 257);
+    var key = newKey(P256, 257);
     sign(List.of(key), List.of(key), List.of(key));
     var keys = match(key);
     keys.requireSameKeys(store(keys));
@@ -354,12 +355,12 @@ class ImportedKeysTest {
   @Test
   void olderNodesNeverGetFieldsThatTheyWouldIgnore() {
     level = FeatureLevel.DNSSEC_SAFETY - 1;
-    var usual = new Key(P256, 257);
+    var usual = newKey(P256, 257);
     sign(List.of(usual), List.of(usual), List.of(usual));
     var zone = store(match(usual).withParentDs(ds(usual)));
     assertFalse(zone.getImportedChain());
     assertEquals(0, zone.getParentDsCount() + zone.getKeys(0).getFlags());
-    var odd = new Key(P256, 256);
+    var odd = newKey(P256, 256);
     sign(List.of(odd), List.of(odd), List.of(odd));
     assertThrows(IllegalArgumentException.class, () -> store(match(odd)));
   }

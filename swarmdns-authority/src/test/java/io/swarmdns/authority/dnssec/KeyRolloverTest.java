@@ -16,6 +16,7 @@ import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;
 import io.swarmdns.proto.SigningPolicy;
 import io.swarmdns.system.NodeClock;
+import io.swarmdns.testkit.random.SeededSecureRandom;
 import io.swarmdns.zone.name.ZoneId;
 import java.security.SecureRandom;
 import java.time.Instant;
@@ -37,11 +38,11 @@ class KeyRolloverTest {
 
   private long nowMillis = Instant.parse("2027-01-01T00:00:00Z").toEpochMilli();
   private final NodeClock clock = () -> Instant.ofEpochMilli(nowMillis);
-  private final ZoneKeySealer sealer =
-      new ZoneKeySealer(() -> Optional.of(new byte[32]), new SecureRandom());
+  private final SecureRandom random = new SeededSecureRandom(1);
+  private final ZoneKeySealer sealer = new ZoneKeySealer(() -> Optional.of(new byte[32]), random);
   private final Settings settings = TestSettings.of(List.of(sealer.newSeal().orElseThrow()));
   private final ZoneKeyGenerator generator =
-      new ZoneKeyGenerator(() -> settings, sealer, clock, new SecureRandom());
+      new ZoneKeyGenerator(() -> settings, sealer, clock, random);
 
   private SigningPolicy policy = policy(HOUR);
   private int zoneTtl = 2 * HOUR;

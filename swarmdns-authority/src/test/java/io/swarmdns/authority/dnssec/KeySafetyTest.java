@@ -38,6 +38,7 @@ import io.swarmdns.proto.SigningPolicy;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneText;
+import io.swarmdns.testkit.random.SeededSecureRandom;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
@@ -62,7 +63,7 @@ class KeySafetyTest {
       "@ 60 SOA ns.example. admin 1 60 60 600 60\n@ 60 NS ns.example.\nwww 60 A 192.0.2.1\n";
 
   private Instant now = Instant.parse("2027-01-01T00:00:00Z");
-  private final SecureRandom random = new SecureRandom();
+  private final SecureRandom random = new SeededSecureRandom(1);
   private final NameHash hasher = new NameHash(1);
   private final GroupContext group = SingleNodeGroup.create(hasher, () -> now, 1);
   private final Supplier<Settings> cluster = group.state()::settings;

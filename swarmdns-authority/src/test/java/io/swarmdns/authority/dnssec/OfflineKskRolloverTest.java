@@ -16,6 +16,7 @@ import io.swarmdns.proto.SigningKey;
 import io.swarmdns.proto.SigningKey.Stage;
 import io.swarmdns.proto.SigningPolicy;
 import io.swarmdns.system.NodeClock;
+import io.swarmdns.testkit.random.SeededSecureRandom;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.offline.KeyRequest;
 import io.swarmdns.zone.offline.KeyResponse;
@@ -50,16 +51,16 @@ class OfflineKskRolloverTest {
 
   private long nowMillis = Instant.parse("2027-01-01T00:00:00Z").toEpochMilli();
   private final NodeClock clock = () -> Instant.ofEpochMilli(nowMillis);
-  private final ZoneKeySealer sealer =
-      new ZoneKeySealer(() -> Optional.of(new byte[32]), new SecureRandom());
+  private final SecureRandom random = new SeededSecureRandom(1);
+  private final ZoneKeySealer sealer = new ZoneKeySealer(() -> Optional.of(new byte[32]), random);
   private final Settings settings = TestSettings.of(List.of(sealer.newSeal().orElseThrow()));
   private final ZoneKeyGenerator generator =
-      new ZoneKeyGenerator(() -> settings, sealer, clock, new SecureRandom());
+      new ZoneKeyGenerator(() -> settings, sealer, clock, random);
   private final Set<Integer> zoneKeys = new HashSet<>();
   private SignedZone zone = generator.initialKeys(ZONE, "", generator.seal());
 
-  private static ZoneKey ksk() {
-    var pair = SigningAlgorithm.ECDSAP256SHA256.generate();
+  private ZoneKey ksk() {
+    var pair = SigningAlgorithm.ECDSAP256SHA256.generate(random);
     byte[] shown = SigningAlgorithm.ECDSAP256SHA256.publicKeyData(pair.getPublic());
     return new ZoneKey(
         KeyData.of(257, 13, shown),
@@ -167,14 +168,14 @@ class OfflineKskRolloverTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
   void rolloversResumeAfterLongDowntime(long seed) {
-    var random = new Random(seed);
+    var days = new Random(seed);
     advance(10);
     importResponse(KeyResponse.sign(request(360, false), List.of(ksk())));
     advance(20);
     for (int i = 0; i < 5; i++) {
-      nowMillis += Duration.ofDays(random.nextInt(50)).toMillis();
+      nowMillis += Duration.ofDays(days.nextInt(50)).toMillis();
       poll();
-      advance(random.nextInt(15), 1);
+      advance(days.nextInt(15), 1);
     }
   }
 

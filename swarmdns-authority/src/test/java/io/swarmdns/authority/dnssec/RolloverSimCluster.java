@@ -15,7 +15,6 @@ import io.swarmdns.authority.dnssec.operator.SigningReport;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.authority.sim.SimRandom;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZoneLocator;
@@ -36,6 +35,7 @@ import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneSigning;
 import io.swarmdns.proto.ZoneText;
 import io.swarmdns.system.NodeClock;
+import io.swarmdns.testkit.random.SeededSecureRandom;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ZoneId;
 import java.time.Duration;
@@ -55,7 +55,7 @@ final class RolloverSimCluster {
   private static final String OPERATOR = "admin";
   private static final String PEER = "n2";
 
-  private final SimRandom random;
+  private final SeededSecureRandom random;
   private final GroupContext group;
   private final Supplier<SigningJob> leaders;
   private final DnssecOperations operations;
@@ -65,7 +65,7 @@ final class RolloverSimCluster {
   private long nowMillis = Instant.parse("2027-01-01T00:00:00Z").toEpochMilli();
 
   RolloverSimCluster(RandomGenerator numbers, ClientSockets parents) {
-    random = new SimRandom(numbers);
+    random = new SeededSecureRandom(numbers);
     NodeClock clock = () -> Instant.ofEpochMilli(nowMillis);
     var hasher = new NameHash(numbers.nextLong());
     group = SingleNodeGroup.create(hasher, clock, numbers.nextLong());

@@ -25,6 +25,7 @@ import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.xfrin.RefreshScheduler;
 import io.swarmdns.authority.xfrout.XfrResponder;
 import io.swarmdns.raft.log.ReplicatedLog;
+import io.swarmdns.testkit.random.SeededSecureRandom;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
@@ -57,7 +58,7 @@ final class NodeTransfers {
     var state = node.state();
     var store = node.store();
     var clock = node.machine().clock();
-    var random = new SimRandom(process.random());
+    var random = new SeededSecureRandom(process.random());
     var parser =
         new ChangesetParser(
             new ZoneTextLoader(hasher, clock), state::deletedSerial, store::serialAfter);

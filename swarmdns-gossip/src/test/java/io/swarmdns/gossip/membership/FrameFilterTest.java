@@ -295,7 +295,7 @@ class FrameFilterTest {
 
   @Test
   void damagedFramesNeverThrow() {
-    long seed = System.nanoTime();
+    long seed = Long.getLong("tests.seed", 1);
     System.out.println("seed " + seed);
     Random random = new Random(seed);
     List<GossipFrame> sound =

@@ -38,7 +38,7 @@ class MemberFileTest {
     MemberFile file = new MemberFile(path);
     Files.writeString(path, "boot 99999999999999999999\nboot 5\n@@@\na@b\nok@10.0.0.1:1\n");
     assertEquals(new MemberFile.Content(5, List.of(address("ok@10.0.0.1:1"))), file.read());
-    long seed = System.nanoTime();
+    long seed = Long.getLong("tests.seed", 1);
     System.out.println("seed " + seed);
     Random random = new Random(seed);
     for (int i = 0; i < 300; i++) {

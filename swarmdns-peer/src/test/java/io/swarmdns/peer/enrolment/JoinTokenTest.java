@@ -57,7 +57,7 @@ class JoinTokenTest {
 
   @Test
   void garbageIsRefused() {
-    long seed = System.nanoTime();
+    long seed = Long.getLong("tests.seed", 1);
     System.out.println("seed " + seed);
     Random random = new Random(seed);
     for (int i = 0; i < 5000; i++) {

@@ -108,7 +108,7 @@ class ClusterCaTest {
 
   @Test
   void damagedRequestsAreRefusedWithoutAnotherException() throws IdentityException {
-    long seed = System.nanoTime();
+    long seed = Long.getLong("tests.seed", 1);
     System.out.println("seed " + seed);
     Random random = new Random(seed);
     KeyPair pair = Pkcs10Request.newKeys();

@@ -150,7 +150,7 @@ final class HostileTrafficTest {
   private static final int OPT_SIZE_AT = 31;
 
   @TempDir private Path directory;
-  private final long seed = System.nanoTime();
+  private final long seed = Long.getLong("tests.seed", 1);
   private final SplittableRandom random = new SplittableRandom(seed);
   private final MalformedPackets packets = new MalformedPackets(random);
   private final AtomicInteger probes = new AtomicInteger();

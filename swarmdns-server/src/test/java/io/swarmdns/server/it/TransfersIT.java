@@ -32,7 +32,7 @@ final class TransfersIT {
 
   private void run(int rounds, TestReporter reporter) throws Exception {
     Bind.PROGRAM.assumeInstalled();
-    long seed = System.nanoTime();
+    long seed = Long.getLong("tests.seed", 1);
     reporter.publishEntry("seed", "" + seed);
     try (var cluster = new TestCluster().withFastFailover();
         var trial = new TransferScenario(cluster, directory, seed)) {

@@ -1,6 +1,7 @@
 package io.swarmdns.server.signing;
 
 import io.swarmdns.authority.dnssec.keys.ZoneKeys;
+import io.swarmdns.testkit.random.SeededSecureRandom;
 import io.swarmdns.zone.sign.KeyData;
 import io.swarmdns.zone.sign.SigningAlgorithm;
 import io.swarmdns.zone.sign.ZoneKey;
@@ -32,8 +33,9 @@ final class KeyPool {
   /// @param number selects one of the keys for this algorithm
   synchronized ZoneKey key(SigningAlgorithm algorithm, int flags, int number) {
     var made = pairs.computeIfAbsent(algorithm, _ -> new ArrayList<>());
+    var random = new SeededSecureRandom(algorithm.number());
     while (made.size() < KEYS_PER_ALGORITHM) {
-      made.add(algorithm.generate());
+      made.add(algorithm.generate(random));
     }
     var pair = made.get(number % KEYS_PER_ALGORITHM);
     byte[] shown = KeyData.of(flags, algorithm.number(), algorithm.publicKeyData(pair.getPublic()));

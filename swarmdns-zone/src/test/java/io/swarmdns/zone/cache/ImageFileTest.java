@@ -178,7 +178,7 @@ class ImageFileTest {
 
   @Test
   void anInvalidDirectoryWithAValidChecksumIsRefused() throws IOException {
-    long seed = System.nanoTime();
+    long seed = Long.getLong("tests.seed", 1);
     var mutations = new Random(seed);
     add("a.example.", 100);
     add("b.example.", 333);

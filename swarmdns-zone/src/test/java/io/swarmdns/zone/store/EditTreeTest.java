@@ -34,7 +34,7 @@ class EditTreeTest {
 
   @Test
   void randomKeysKeepTheTreeBalanced() {
-    long seed = System.nanoTime();
+    long seed = Long.getLong("tests.seed", 1);
     System.out.println("seed " + seed);
     var random = new Random(seed);
     assertBalanced(i -> random.nextInt(1 << 20));
@@ -42,7 +42,7 @@ class EditTreeTest {
 
   @Test
   void removingKeepsTheTreeBalancedAndAgreesWithASortedMap() {
-    long seed = System.nanoTime();
+    long seed = Long.getLong("tests.seed", 1);
     var random = new Random(seed);
     var model = new TreeMap<byte[], Entry>(Arrays::compareUnsigned);
     EditTree tree = null;

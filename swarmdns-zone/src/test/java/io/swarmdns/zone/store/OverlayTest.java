@@ -68,7 +68,7 @@ class OverlayTest {
   @ParameterizedTest
   @ValueSource(longs = {-1L, 0xffff_0000_0000_0003L, 0x8000_0000_0000_0041L})
   void everyVersionAgreesWithASortedMap(long hashMask) {
-    long seed = System.nanoTime();
+    long seed = Long.getLong("tests.seed", 1);
     var random = new Random(seed);
     var model = new TreeMap<byte[], Entry>(Arrays::compareUnsigned);
     var overlay = Overlay.EMPTY;
