@@ -27,14 +27,14 @@ import java.util.stream.Stream;
 
 /// A cluster of processes with [FakeClock]s, a signed zone, and backups in an external vault. It
 /// remembers every acknowledged change, and offers the maintenance procedures of the manual.
-final class AgingCluster implements AutoCloseable {
-  static final String ZONE = "signed.test.";
+public final class AgingCluster implements AutoCloseable {
+  public static final String ZONE = "signed.test.";
 
-  final TestCluster cluster = new TestCluster(name -> "region-" + name).withFastFailover();
-  final ValidatingClient resolver = new ValidatingClient(ZONE);
+  public final TestCluster cluster = new TestCluster(name -> "region-" + name).withFastFailover();
+  public final ValidatingClient resolver = new ValidatingClient(ZONE);
 
   /// The members, starting with a primary node.
-  final List<TestNode> nodes = new ArrayList<>();
+  public final List<TestNode> nodes = new ArrayList<>();
 
   private final Map<TestNode, String> roles = new HashMap<>();
   private final List<String> acknowledged = new ArrayList<>();
@@ -45,18 +45,18 @@ final class AgingCluster implements AutoCloseable {
   private String recipient = "alice";
   private int names;
 
-  AgingCluster(Path home) throws Exception {
+  public AgingCluster(Path home) throws Exception {
     this(home, JavaProgram.INSTALL);
   }
 
-  AgingCluster(Path home, Optional<Path> install) throws Exception {
+  public AgingCluster(Path home, Optional<Path> install) throws Exception {
     this.home = home;
     this.install = install;
     rootKey = home;
   }
 
   /// Founds the cluster with its signed zone.
-  TestNode found() throws Exception {
+  public TestNode found() throws Exception {
     var first = add();
     Files.createDirectories(first.sharedVault());
     first.daemon("init").mustSucceed();
@@ -77,14 +77,14 @@ final class AgingCluster implements AutoCloseable {
     startAll();
   }
 
-  TestNode add() throws Exception {
+  public TestNode add() throws Exception {
     var node = cluster.add(unique("n"));
     clock(node).set(now());
     node.runWith(install, clock(node).environment());
     return node;
   }
 
-  TestNode join(String role) throws Exception {
+  public TestNode join(String role) throws Exception {
     var node = add();
     node.daemon("join", cluster.token(first(), "--role", role)).mustSucceed();
     nodes.add(node);
@@ -97,23 +97,23 @@ final class AgingCluster implements AutoCloseable {
     return node;
   }
 
-  String unique(String prefix) {
+  public String unique(String prefix) {
     return prefix + ++names;
   }
 
-  TestNode first() {
+  public TestNode first() {
     return primaries().stream().filter(TestNode::isStarted).findFirst().orElseThrow();
   }
 
-  List<TestNode> primaries() {
+  public List<TestNode> primaries() {
     return nodes.stream().filter(node -> role(node).equals("primary")).toList();
   }
 
-  String role(TestNode node) {
+  public String role(TestNode node) {
     return Objects.requireNonNull(roles.get(node));
   }
 
-  Operator owner() {
+  public Operator owner() {
     return new Operator(first(), home);
   }
 
@@ -122,16 +122,16 @@ final class AgingCluster implements AutoCloseable {
     return JsonParser.parseString(output.replaceAll("(?m)^swarmctl: .*$", "")).getAsJsonObject();
   }
 
-  String status() {
+  public String status() {
     return first().ctl("status").text();
   }
 
-  void await(String what, Callable<Boolean> condition) throws Exception {
+  public void await(String what, Callable<Boolean> condition) throws Exception {
     cluster.await(what, condition);
   }
 
   /// The true time of the simulation.
-  Instant now() {
+  public Instant now() {
     return Instant.now().plus(offset);
   }
 
@@ -139,7 +139,7 @@ final class AgingCluster implements AutoCloseable {
     return new FakeClock(home.resolve(node.name() + ".clock"));
   }
 
-  void setClocks(List<TestNode> some, Instant time) throws Exception {
+  public void setClocks(List<TestNode> some, Instant time) throws Exception {
     for (var node : some) {
       clock(node).set(time);
     }
@@ -147,12 +147,12 @@ final class AgingCluster implements AutoCloseable {
   }
 
   /// Lets time pass. Running nodes see a step, and stopped nodes a downtime.
-  void skipDays(long days) throws Exception {
+  public void skipDays(long days) throws Exception {
     offset = offset.plusDays(days);
     setClocks(nodes, now());
   }
 
-  void confirmTime() throws Exception {
+  public void confirmTime() throws Exception {
     // An earlier release lacks the command, and needs no confirmation.
     await(
         "the time is confirmed",
@@ -161,7 +161,7 @@ final class AgingCluster implements AutoCloseable {
 
   /// Waits until the running nodes have valid certificates. After a step, they still use their old
   /// connections.
-  void awaitCertificates() throws Exception {
+  public void awaitCertificates() throws Exception {
     for (var node : nodes) {
       await(
           node.name() + " has a valid certificate",
@@ -171,11 +171,11 @@ final class AgingCluster implements AutoCloseable {
     }
   }
 
-  static IdentityDirectory identity(TestNode node) {
+  public static IdentityDirectory identity(TestNode node) {
     return new IdentityDirectory(node.data().resolve("identity"));
   }
 
-  void startAll() throws Exception {
+  public void startAll() throws Exception {
     for (var node : nodes) {
       if (!node.isStarted()) {
         node.start();
@@ -184,12 +184,12 @@ final class AgingCluster implements AutoCloseable {
     cluster.awaitStable();
   }
 
-  void killAll() {
+  public void killAll() {
     nodes.forEach(TestNode::close);
   }
 
   /// Restarts the nodes with the build under test, one at a time.
-  void upgrade() throws Exception {
+  public void upgrade() throws Exception {
     install = JavaProgram.INSTALL;
     for (var node : nodes) {
       node.stop();
@@ -198,12 +198,12 @@ final class AgingCluster implements AutoCloseable {
     }
   }
 
-  void replaceIssuer() throws Exception {
+  public void replaceIssuer() throws Exception {
     replaceIssuer(1825);
   }
 
   /// Replaces the issuer, and waits until the running nodes use it.
-  void replaceIssuer(int days) throws Exception {
+  public void replaceIssuer(int days) throws Exception {
     // The command waits for stopped nodes until its timeout.
     var timeout = nodes.stream().allMatch(TestNode::isStarted) ? "" : " --timeout 10s";
     first()
@@ -216,24 +216,24 @@ final class AgingCluster implements AutoCloseable {
   }
 
   /// Certifies the issuing keys of the stopped primary nodes again.
-  void renewIssuers() throws Exception {
+  public void renewIssuers() throws Exception {
     for (var node : primaries()) {
       node.daemon("renew-issuer", "--root-key", rootKey.toString()).mustSucceed();
     }
   }
 
-  Path backupKey() {
+  public Path backupKey() {
     return home.resolve(recipient + ".key");
   }
 
-  void addRecipient() {
+  public void addRecipient() {
     var files = home.resolve(recipient);
     owner().run("backup keygen " + files);
     owner().run("backup recipients add " + recipient + " " + files + ".pub");
     owner().run("backup now");
   }
 
-  void replaceRecipient() {
+  public void replaceRecipient() {
     var former = recipient;
     recipient = unique("person");
     addRecipient();
@@ -241,7 +241,7 @@ final class AgingCluster implements AutoCloseable {
   }
 
   /// Adds a record to the signed zone.
-  Result tryChange(String... options) {
+  public Result tryChange(String... options) {
     var name = unique("record");
     var result =
         first()
@@ -256,13 +256,13 @@ final class AgingCluster implements AutoCloseable {
     return result;
   }
 
-  void change() throws Exception {
+  public void change() throws Exception {
     tryChange().mustSucceed();
     awaitValid();
   }
 
   /// Waits until all running name servers have every change, with valid signatures.
-  void awaitValid() throws Exception {
+  public void awaitValid() throws Exception {
     for (var node : nodes) {
       if (node.isStarted() && !role(node).equals("witness")) {
         awaitValid(node);
@@ -277,22 +277,22 @@ final class AgingCluster implements AutoCloseable {
         () -> resolver.validates(node, acknowledged, now()));
   }
 
-  String clusterId() throws IOException {
+  public String clusterId() throws IOException {
     return identity(nodes.getFirst()).load().subject().cluster();
   }
 
-  Path externalVault() {
+  public Path externalVault() {
     return nodes.getFirst().sharedVault();
   }
 
   /// Returns this cluster's restore points of group 0 in a vault.
-  List<ObjectName> points(Path vault) throws IOException {
+  public List<ObjectName> points(Path vault) throws IOException {
     return open(vault).list(ObjectName.points(0));
   }
 
   /// Returns the external restore points that are not dated in the future. The others can be
   /// retained for longer.
-  List<ObjectName> pastPoints() throws IOException {
+  public List<ObjectName> pastPoints() throws IOException {
     var past = new ArrayList<ObjectName>();
     for (var name : points(externalVault())) {
       try {
@@ -312,7 +312,7 @@ final class AgingCluster implements AutoCloseable {
     return new DirectoryVault(Files.isDirectory(part) ? part : vault);
   }
 
-  Result restore(TestNode to, Path vault, String... options) throws Exception {
+  public Result restore(TestNode to, Path vault, String... options) throws Exception {
     var arguments =
         Stream.of(
             "--from", vault.toString(), "--key", backupKey().toString(), "--swarm", clusterId());
@@ -321,7 +321,7 @@ final class AgingCluster implements AutoCloseable {
   }
 
   /// Restores a separate cluster, which must have every change, and must be able to sign.
-  void assertRestores(Path vault, String... options) throws Exception {
+  public void assertRestores(Path vault, String... options) throws Exception {
     try (var trial = add()) {
       restore(trial, vault, options).mustSucceed();
       Files.writeString(
@@ -335,7 +335,7 @@ final class AgingCluster implements AutoCloseable {
   }
 
   /// Replaces all nodes with one that is restored from the external vault.
-  void restoreAndCarryOn() throws Exception {
+  public void restoreAndCarryOn() throws Exception {
     owner().run("backup now");
     killAll();
     var founder = add();

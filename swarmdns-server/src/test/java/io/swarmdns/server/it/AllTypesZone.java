@@ -10,11 +10,11 @@ import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
 
 /// A test zone that contains most data record types, and owner names with every byte value.
-final class AllTypesZone {
+public final class AllTypesZone {
   private static final String HASH = "0123456789abcdef".repeat(4);
 
   /// Each line has a record type and its RDATA.
-  static final String RECORDS =
+  public static final String RECORDS =
       """
       A 192.0.2.1
       NS ns.example.net.
@@ -84,7 +84,7 @@ final class AllTypesZone {
 
   private AllTypesZone() {}
 
-  static String text() {
+  public static String text() {
     var text =
         new StringBuilder(
             "$TTL 300\n@ SOA ns.example.net. host 1 7200 3600 1209600 300\n@ NS ns.example.net.\n");
@@ -101,7 +101,8 @@ final class AllTypesZone {
   /// Creates an UPDATE that deletes some RRsets and restores some records, chosen at random.
   ///
   /// @param first the initial records of the zone
-  static Update edit(Name origin, List<Record> first, RandomGenerator random) throws IOException {
+  public static Update edit(Name origin, List<Record> first, RandomGenerator random)
+      throws IOException {
     var update = new Update(origin);
     update.replace(
         new Name("edit", origin), Type.TXT, 60 + random.nextInt(3), "" + random.nextLong());

@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// A client of the HTTP API.
-record ApiClient(String url, String key) {
+public record ApiClient(String url, String key) {
 
-  static final String CONFIGURATION =
+  public static final String CONFIGURATION =
       """
       api: {enabled: true, addresses: [ADDRESS]}
       dyndns: {enabled: true, addresses: [ADDRESS]}
@@ -32,7 +32,8 @@ record ApiClient(String url, String key) {
   /// Creates an API key and returns a client that uses it.
   ///
   /// @param arguments the arguments of `swarmctl api-key create`
-  static ApiClient of(TestCluster cluster, TestNode node, String... arguments) throws Exception {
+  public static ApiClient of(TestCluster cluster, TestNode node, String... arguments)
+      throws Exception {
     cluster.await(node.name() + " is ready", node::isReady);
     var made =
         node.ctl(
@@ -42,14 +43,14 @@ record ApiClient(String url, String key) {
     return new ApiClient("", made.replaceFirst("(?s).*\\b(swk\\w+).*", "$1")).at(node);
   }
 
-  ApiClient at(TestNode node) {
+  public ApiClient at(TestNode node) {
     return new ApiClient("http://" + node.address() + ":8081", key);
   }
 
   /// @param line the HTTP method, the path and an optional body, separated by spaces. A path
   ///   without a leading slash is relative to `/api/v1/servers/localhost/`. In the body, `'` stands
   ///   for `"`.
-  HttpRequest.Builder request(String line) {
+  public HttpRequest.Builder request(String line) {
     var words = (line + " ").split(" ", 3);
     var path = words[1].startsWith("/") ? words[1] : "/api/v1/servers/localhost/" + words[1];
     return HttpRequest.newBuilder(URI.create(url + path))
@@ -58,11 +59,11 @@ record ApiClient(String url, String key) {
         .method(words[0], HttpRequest.BodyPublishers.ofString(words[2].strip().replace('\'', '"')));
   }
 
-  HttpResponse<String> send(String line) throws IOException, InterruptedException {
+  public HttpResponse<String> send(String line) throws IOException, InterruptedException {
     return send(request(line));
   }
 
-  static HttpResponse<String> send(HttpRequest.Builder request)
+  public static HttpResponse<String> send(HttpRequest.Builder request)
       throws IOException, InterruptedException {
     var response = HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
     OpenApiCheck.validate(response);
@@ -70,7 +71,7 @@ record ApiClient(String url, String key) {
   }
 
   /// Sends a request, asserts the status code, and returns the body with `"` replaced by `'`.
-  String expect(int status, String line) throws IOException, InterruptedException {
+  public String expect(int status, String line) throws IOException, InterruptedException {
     var response = send(line);
     assertEquals(status, response.statusCode(), () -> line + ": " + response.body());
     return response.body().replace('"', '\'');
@@ -79,7 +80,8 @@ record ApiClient(String url, String key) {
   /// Returns the items on all pages of a list.
   ///
   /// @param path must have a query string
-  List<JsonElement> items(String path, String field) throws IOException, InterruptedException {
+  public List<JsonElement> items(String path, String field)
+      throws IOException, InterruptedException {
     var items = new ArrayList<JsonElement>();
     var after = "";
     do {
@@ -97,13 +99,13 @@ record ApiClient(String url, String key) {
   }
 
   /// Returns a request line that creates a zone.
-  static String create(String zone) {
+  public static String create(String zone) {
     return "POST zones {'name':'%s','kind':'Native','nameservers':['ns.example.net.'],'account':'kim'}"
         .formatted(zone);
   }
 
   /// Returns a request line that replaces an RRset with one record.
-  static String replace(String zone, String name, String type, String content) {
+  public static String replace(String zone, String name, String type, String content) {
     return "PATCH zones/%s {'rrsets':[{'name':'%s.%s','type':'%s','ttl':60,'changetype':'REPLACE','records':[{'content':'%s'}]}]}"
         .formatted(zone, name, zone, type, content);
   }
@@ -111,7 +113,7 @@ record ApiClient(String url, String key) {
   /// Runs a third-party client with `URL` and `KEY` in its environment, and returns its output.
   ///
   /// @param command additional environment variables, followed by the command
-  String run(Path directory, String... command) throws IOException, InterruptedException {
+  public String run(Path directory, String... command) throws IOException, InterruptedException {
     var words =
         Stream.concat(
             Stream.of("600", "env", "no_proxy=*", "URL=" + url, "KEY=" + key), Stream.of(command));

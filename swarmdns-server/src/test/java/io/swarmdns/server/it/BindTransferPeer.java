@@ -15,11 +15,12 @@ import org.xbill.DNS.TSIG;
 ///
 /// @param nodes the DNS addresses of the nodes
 /// @param secondaryZone the zone that BIND transfers from the nodes
-record BindTransferPeer(List<InetSocketAddress> nodes, String secondaryZone) implements ServerKind {
-  static final String KEY = "transfer.example.";
+public record BindTransferPeer(List<InetSocketAddress> nodes, String secondaryZone)
+    implements ServerKind {
+  public static final String KEY = "transfer.example.";
   private static final String SECRET = "c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0MDA=";
-  static final TSIG TSIG_KEY = new TSIG(TSIG.HMAC_SHA256, KEY, SECRET);
-  static final String CONFIGURATION = "named.conf";
+  public static final TSIG TSIG_KEY = new TSIG(TSIG.HMAC_SHA256, KEY, SECRET);
+  public static final String CONFIGURATION = "named.conf";
 
   @Override
   public String name() {

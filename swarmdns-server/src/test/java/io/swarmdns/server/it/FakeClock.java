@@ -14,9 +14,9 @@ import java.util.Map;
 /// clocks and the times of files stay real.
 ///
 /// @param file stores the offset from the real time
-record FakeClock(Path file) {
+public record FakeClock(Path file) {
   /// The time until a running process has noticed a new offset.
-  static final Duration DELAY = Duration.ofMillis(2_100);
+  public static final Duration DELAY = Duration.ofMillis(2_100);
 
   private static final Program FAKETIME = new Program("faketime", "faketime");
 
@@ -24,14 +24,14 @@ record FakeClock(Path file) {
   /// killed process with the same ID has left its semaphore behind.
   private static final String LIBRARY = "/usr/$LIB/faketime/libfaketimeMT.so.1";
 
-  void set(Instant now) throws IOException {
+  public void set(Instant now) throws IOException {
     var offset =
         "%+d%n".formatted(Duration.between(Instant.now(), now).plusMillis(500).toSeconds());
     Files.move(
         Files.writeString(Path.of(file + ".new"), offset), file, StandardCopyOption.ATOMIC_MOVE);
   }
 
-  Map<String, String> environment() {
+  public Map<String, String> environment() {
     FAKETIME.assumeInstalled();
     var environment = new HashMap<String, String>();
     environment.put("LD_PRELOAD", LIBRARY);

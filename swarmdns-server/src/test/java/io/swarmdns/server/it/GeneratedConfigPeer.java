@@ -20,12 +20,12 @@ import java.util.stream.Stream;
 /// `swarmctl zone show --peer`.
 ///
 /// @param generated the output of that command
-record GeneratedConfigPeer(Kind kind, String generated) implements ServerKind {
+public record GeneratedConfigPeer(Kind kind, String generated) implements ServerKind {
   private static final String ZONE = "\n\n# For ";
   private static final Path POWERDNS_SCHEMA =
       Path.of("/usr/share/pdns-backend-sqlite3/schema/schema.sqlite3.sql");
 
-  enum Kind {
+  public enum Kind {
     bind("named-checkconf %s/peer.conf"),
     knot("knotc -c %s/peer.conf conf-check"),
     nsd("nsd-checkconf %s/peer.conf"),
@@ -37,7 +37,7 @@ record GeneratedConfigPeer(Kind kind, String generated) implements ServerKind {
       this.check = check;
     }
 
-    Program program() {
+    public Program program() {
       return switch (this) {
         case bind -> Bind.PROGRAM;
         case knot -> Knot.PROGRAM;
@@ -52,7 +52,8 @@ record GeneratedConfigPeer(Kind kind, String generated) implements ServerKind {
   ///
   /// @param key the TSIG key that the server shares with the cluster
   /// @param zones the zones that the server transfers from the cluster
-  static RunningServer start(Kind kind, TestNode node, String key, Path directory, String... zones)
+  public static RunningServer start(
+      Kind kind, TestNode node, String key, Path directory, String... zones)
       throws IOException, InterruptedException {
     int port = FreePort.choose();
     var address = "127.0.0.1:" + port;
@@ -122,7 +123,7 @@ record GeneratedConfigPeer(Kind kind, String generated) implements ServerKind {
     return command;
   }
 
-  static void run(Path directory, String... command) throws IOException {
+  public static void run(Path directory, String... command) throws IOException {
     var process =
         new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).start();
     var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /// that a process needs, because the code is already compiled, but it cannot be killed.
 ///
 /// Its log file also gets the messages of the other nodes that run in this JVM.
-final class InProcessNode implements AutoCloseable {
+public final class InProcessNode implements AutoCloseable {
   private static final Logger PRODUCT = (Logger) LoggerFactory.getLogger("io.swarmdns");
 
   /// The log files of the nodes that are running.
@@ -38,7 +38,7 @@ final class InProcessNode implements AutoCloseable {
     starting = Thread.ofPlatform().name("start").start(this::start);
   }
 
-  Node node() {
+  public Node node() {
     return node;
   }
 

@@ -21,15 +21,16 @@ import java.util.concurrent.TimeUnit;
 /// @param launcher the name of the program's script in `bin`
 /// @param install the unpacked archive, or empty to use the class path
 public record JavaProgram(String launcher, String mainClass, Optional<Path> install) {
-  static final Optional<Path> INSTALL =
+  public static final Optional<Path> INSTALL =
       Optional.ofNullable(System.getProperty("swarmdns.install")).map(Path::of);
 
   public static final JavaProgram SWARMDNSD =
       new JavaProgram("swarmdnsd", "io.swarmdns.server.Main", INSTALL);
-  static final JavaProgram SWARMCTL = new JavaProgram("swarmctl", "io.swarmdns.ctl.Main", INSTALL);
+  public static final JavaProgram SWARMCTL =
+      new JavaProgram("swarmctl", "io.swarmdns.ctl.Main", INSTALL);
 
   /// The passphrase of the identity files that the programs create.
-  static final String PASSPHRASE = "correct horse";
+  public static final String PASSPHRASE = "correct horse";
 
   /// A test that expects a command to time out passes a shorter `--timeout`.
   static final Map<String, String> ENVIRONMENT =
@@ -49,7 +50,7 @@ public record JavaProgram(String launcher, String mainClass, Optional<Path> inst
   /// The exit code of a command, and its combined standard output and standard error.
   public record Result(int code, String text) {
     /// Returns the output, or fails if the exit code is not 0.
-    String mustSucceed() {
+    public String mustSucceed() {
       if (code != 0) {
         throw new AssertionError("exit code " + code + ":\n" + text);
       }
@@ -58,7 +59,7 @@ public record JavaProgram(String launcher, String mainClass, Optional<Path> inst
   }
 
   /// Returns the same program of another build.
-  JavaProgram from(Optional<Path> other) {
+  public JavaProgram from(Optional<Path> other) {
     return new JavaProgram(launcher, mainClass, other);
   }
 
@@ -74,12 +75,12 @@ public record JavaProgram(String launcher, String mainClass, Optional<Path> inst
   }
 
   /// Runs the program and waits for it to exit.
-  Result run(List<String> arguments) throws IOException, InterruptedException {
+  public Result run(List<String> arguments) throws IOException, InterruptedException {
     return run(arguments, Map.of());
   }
 
   /// @param environment variables in addition to [#ENVIRONMENT]
-  Result run(List<String> arguments, Map<String, String> environment)
+  public Result run(List<String> arguments, Map<String, String> environment)
       throws IOException, InterruptedException {
     Path output = Files.createTempFile("swarm", ".txt");
     try {
@@ -134,7 +135,7 @@ public record JavaProgram(String launcher, String mainClass, Optional<Path> inst
   }
 
   /// Surefire passes a long class path in a manifest-only jar, and the real one in a property.
-  static String classPath() {
+  public static String classPath() {
     return System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
   }
 }

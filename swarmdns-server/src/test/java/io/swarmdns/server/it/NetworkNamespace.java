@@ -13,7 +13,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /// An anonymous network namespace, which disappears with the JVM and the processes inside it.
-final class NetworkNamespace implements AutoCloseable {
+public final class NetworkNamespace implements AutoCloseable {
   private static final Program IP = new Program("ip", "iproute2");
   private static final int CLONE_NEWNET = 0x4000_0000;
 
@@ -21,7 +21,7 @@ final class NetworkNamespace implements AutoCloseable {
   private final int threadId;
 
   /// Skips the test if this process may not create namespaces.
-  NetworkNamespace() throws Exception {
+  public NetworkNamespace() throws Exception {
     IP.assumeInstalled();
     boolean isCreated = call(() -> LinuxSyscalls.attempt("unshare", CLONE_NEWNET)) == 0;
     if (!isCreated) {
@@ -36,17 +36,17 @@ final class NetworkNamespace implements AutoCloseable {
   }
 
   /// Returns the argument for `ip link ... netns`.
-  int id() {
+  public int id() {
     return threadId;
   }
 
   /// Runs a task whose new sockets, threads and processes belong to this namespace.
-  <T> T call(Callable<T> task) throws Exception {
+  public <T> T call(Callable<T> task) throws Exception {
     return thread.submit(task).get();
   }
 
   /// Runs one `ip` command per line, and returns the output.
-  String ip(String commands) throws Exception {
+  public String ip(String commands) throws Exception {
     var process =
         call(new ProcessBuilder(IP.path(), "-batch", "-").redirectErrorStream(true)::start);
     try (var input = process.outputWriter()) {

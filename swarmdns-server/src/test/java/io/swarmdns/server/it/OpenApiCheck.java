@@ -24,7 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// Validates responses against the node's OpenAPI document. Unlike a general validator, it also
 /// rejects a field that the document lacks.
-record OpenApiCheck(JsonObject document) {
+public record OpenApiCheck(JsonObject document) {
   private static final Map<String, Optional<OpenApiCheck>> BY_SERVER = new ConcurrentHashMap<>();
   private static final Set<String> KEYWORDS =
       Set.of(
@@ -61,7 +61,7 @@ record OpenApiCheck(JsonObject document) {
         .ifPresent(it -> it.check(response));
   }
 
-  static OpenApiCheck fetch(URI server) throws IOException, InterruptedException {
+  public static OpenApiCheck fetch(URI server) throws IOException, InterruptedException {
     var request = HttpRequest.newBuilder(server.resolve("/api/docs")).build();
     var response = ApiClient.HTTP.send(request, HttpResponse.BodyHandlers.ofString());
     // Some tests also call PowerDNS, which refuses this request.
@@ -72,7 +72,7 @@ record OpenApiCheck(JsonObject document) {
   }
 
   /// Returns all operations by method and path template.
-  Map<String, JsonObject> operations() {
+  public Map<String, JsonObject> operations() {
     var operations = new TreeMap<String, JsonObject>();
     document
         .getAsJsonObject("paths")
@@ -88,7 +88,7 @@ record OpenApiCheck(JsonObject document) {
     return operations;
   }
 
-  Optional<Map.Entry<String, JsonObject>> operation(HttpRequest request) {
+  public Optional<Map.Entry<String, JsonObject>> operation(HttpRequest request) {
     var line = request.method() + " " + request.uri().getRawPath();
     return operations().entrySet().stream()
         .filter(each ->

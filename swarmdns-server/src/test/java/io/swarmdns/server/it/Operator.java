@@ -20,41 +20,41 @@ import java.util.stream.Stream;
 /// Runs command lines at one node, and checks their output.
 ///
 /// @param home a directory for temporary files
-record Operator(TestNode node, Path home) {
-  static final String APEX =
+public record Operator(TestNode node, Path home) {
+  public static final String APEX =
       "$TTL 300\n@ SOA ns.example.net. hostmaster 1 7200 3600 1209600 300\n@ NS ns.example.net.\n";
 
   /// Runs a command that must succeed, and whose output must contain all parts.
-  String run(String line, String... parts) {
+  public String run(String line, String... parts) {
     return expect(0, line, parts);
   }
 
-  String expect(int code, String line, String... parts) {
+  public String expect(int code, String line, String... parts) {
     var result = node.ctl(line.split(" "));
     assertEquals(code, result.code(), () -> line + ": " + result);
     return assertHas(result, parts);
   }
 
-  static String assertHas(Object output, String... parts) {
+  public static String assertHas(Object output, String... parts) {
     var text = output.toString().replace('"', '\'');
     Stream.of(parts)
         .forEach(part -> assertTrue(text.contains(part), () -> part + " is not in: " + text));
     return text;
   }
 
-  Path file(String text) throws IOException {
+  public Path file(String text) throws IOException {
     return Files.writeString(Files.createTempFile(home, "input", ""), text);
   }
 
-  void load(String zoneAndOptions, String records) throws IOException {
+  public void load(String zoneAndOptions, String records) throws IOException {
     run("zone import " + zoneAndOptions + " " + file(APEX + records) + " --yes --wait live");
   }
 
-  void await(String line, String part) throws InterruptedException {
+  public void await(String line, String part) throws InterruptedException {
     Poll.until(line + " shows " + part, () -> node.ctl(line.split(" ")).toString().contains(part));
   }
 
-  List<JsonObject> problems() {
+  public List<JsonObject> problems() {
     var status =
         JsonParser.parseString(node.ctl("status", "-o", "json").mustSucceed()).getAsJsonObject();
     return status.getAsJsonArray("problems").asList().stream()
@@ -63,7 +63,7 @@ record Operator(TestNode node, Path home) {
   }
 
   /// Returns a problem with this code that mentions all parts.
-  Optional<JsonObject> problem(String code, String... parts) {
+  public Optional<JsonObject> problem(String code, String... parts) {
     return problems().stream()
         .filter(problem ->
             RaisedProblems.isRaised(code, problem)
@@ -71,7 +71,7 @@ record Operator(TestNode node, Path home) {
         .findFirst();
   }
 
-  JsonObject awaitRaised(String code, String... parts) {
+  public JsonObject awaitRaised(String code, String... parts) {
     var found = new ArrayList<JsonObject>();
     Poll.until(
         () -> code + List.of(parts) + " is raised: " + problems() + node.logTail(),
@@ -80,7 +80,7 @@ record Operator(TestNode node, Path home) {
     return found.getFirst();
   }
 
-  void awaitResolved(String code) {
+  public void awaitResolved(String code) {
     Poll.until(
         () -> code + " ends: " + problems() + node.logTail(),
         Poll.TIMEOUT,

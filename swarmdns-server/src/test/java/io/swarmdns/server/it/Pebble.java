@@ -13,15 +13,15 @@ import java.util.Map;
 
 /// A local ACME CA that requires an external account binding. It forgets its accounts when it
 /// stops.
-final class Pebble implements AutoCloseable {
-  static final Program PROGRAM = new Program("pebble", "pebble");
+public final class Pebble implements AutoCloseable {
+  public static final Program PROGRAM = new Program("pebble", "pebble");
   private static final String BINDING_KEY = "c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0MDA";
 
   private final Path home;
   private final int port;
   private final List<Process> running = new ArrayList<>();
 
-  Pebble(Path home) throws Exception {
+  public Pebble(Path home) throws Exception {
     this.home = home;
     port = FreePort.choose();
     new Program("openssl", "openssl")
@@ -35,13 +35,13 @@ final class Pebble implements AutoCloseable {
   }
 
   /// The options of `swarmctl certificate request` that select this CA.
-  String options() {
+  public String options() {
     return " --directory https://127.0.0.1:%d/dir --ca-file %s/pebble.pem --eab-key-id one --eab-key-file %s/binding"
         .formatted(port, home, home);
   }
 
   /// @param server receives the queries for challenges
-  void start(TestNode server, Duration validity) throws Exception {
+  public void start(TestNode server, Duration validity) throws Exception {
     Files.writeString(
         home.resolve("pebble.json"),
 """
@@ -67,7 +67,7 @@ final class Pebble implements AutoCloseable {
     Poll.until(() -> logged("ACME directory available") > 0);
   }
 
-  long logged(String text) throws IOException {
+  public long logged(String text) throws IOException {
     return Files.readAllLines(home.resolve("pebble.log")).stream()
         .filter(line -> line.contains(text))
         .count();
@@ -78,12 +78,12 @@ final class Pebble implements AutoCloseable {
     stop();
   }
 
-  void stop() {
+  public void stop() {
     running.forEach(process -> process.destroyForcibly().onExit().join());
     running.clear();
   }
 
-  long pid() {
+  public long pid() {
     return running.getLast().pid();
   }
 }

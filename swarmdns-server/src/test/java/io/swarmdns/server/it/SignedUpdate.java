@@ -10,18 +10,18 @@ import org.xbill.DNS.TSIG;
 
 /// A TSIG-signed UPDATE. It is signed only once, so that a retry sends identical bytes to another
 /// node.
-final class SignedUpdate {
+public final class SignedUpdate {
   private static final int TIMEOUT_MILLIS = 12_000;
 
   private final byte[] message;
 
-  SignedUpdate(Message update, TSIG key) {
+  public SignedUpdate(Message update, TSIG key) {
     key.apply(update, null);
     message = update.toWire();
   }
 
   /// Sends the UPDATE over TCP and returns the response code.
-  int send(InetSocketAddress node) throws IOException {
+  public int send(InetSocketAddress node) throws IOException {
     try (var socket = new Socket()) {
       socket.connect(node, TIMEOUT_MILLIS);
       socket.setSoTimeout(TIMEOUT_MILLIS);

@@ -36,7 +36,7 @@ import org.xbill.DNS.utils.base32;
 
 /// A signed zone as received by AXFR. Validates the zone with dnsjava, independently of the
 /// product's code.
-final class SignedZoneCopy {
+public final class SignedZoneCopy {
   private static final base32 BASE32HEX = new base32(base32.Alphabet.BASE32HEX, false, true);
 
   private final Name origin;
@@ -54,7 +54,7 @@ final class SignedZoneCopy {
     }
   }
 
-  static SignedZoneCopy from(InetSocketAddress server, String zone) throws IOException {
+  public static SignedZoneCopy from(InetSocketAddress server, String zone) throws IOException {
     var origin = Name.fromString(zone);
     var transfer = ZoneTransferIn.newAXFR(origin, server, null);
     try {
@@ -66,15 +66,15 @@ final class SignedZoneCopy {
     return new SignedZoneCopy(origin, records.subList(0, records.size() - 1));
   }
 
-  String text() {
+  public String text() {
     return records.stream().map(record -> record + "\n").collect(Collectors.joining());
   }
 
-  List<Record> records() {
+  public List<Record> records() {
     return records;
   }
 
-  Set<DNSKEYRecord> keys() {
+  public Set<DNSKEYRecord> keys() {
     return records.stream()
         .filter(record -> record.getType() == Type.DNSKEY)
         .map(DNSKEYRecord.class::cast)
@@ -85,7 +85,7 @@ final class SignedZoneCopy {
   /// signs every authoritative RRset (RFC 4035 §2.2), and that the denial chain is complete.
   ///
   /// @param verified the signatures that have been verified before, with their RRsets
-  void validate(List<DSRecord> delegation, Set<List<Object>> verified) throws Exception {
+  public void validate(List<DSRecord> delegation, Set<List<Object>> verified) throws Exception {
     var keys = keys();
     var dnskeys = Objects.requireNonNull(at(origin).get(Type.DNSKEY), "no DNSKEY RRset");
     var entryKeys = signers(dnskeys, keys, new HashSet<>());
@@ -117,7 +117,7 @@ final class SignedZoneCopy {
   }
 
   /// Checks that a resolver that has cached only these keys can validate the SOA record.
-  void requireSignedBy(Set<DNSKEYRecord> cached) {
+  public void requireSignedBy(Set<DNSKEYRecord> cached) {
     var soa = Objects.requireNonNull(at(origin).get(Type.SOA));
     assertTrue(
         signers(soa, keys(), new HashSet<>()).stream().anyMatch(cached::contains), soa::toString);

@@ -11,15 +11,15 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// Runs `swarmctl` in the JVM of the test, which saves the start of a JVM for each command.
-/// [LauncherIT] covers the program as a process.
-final class Swarmctl {
+/// `LauncherIT` covers the program as a process.
+public final class Swarmctl {
   /// Stands for the home, working and root directories, so that no command finds the developer's
   /// configuration or the socket of a node that the test did not start.
   private static final Path NOWHERE = Path.of("/nonexistent");
 
   private Swarmctl() {}
 
-  static Result run(List<String> arguments) {
+  public static Result run(List<String> arguments) {
     var text = new StringWriter();
     var output = Terminal.writer(text, false);
     var terminal =

@@ -23,16 +23,16 @@ import java.util.stream.Collectors;
 ///
 /// The nodes have the long timeouts of the profile `wan`, so that a busy machine causes neither an
 /// election nor a false failure in gossip.
-final class TestCluster implements AutoCloseable {
+public final class TestCluster implements AutoCloseable {
   /// The timeout for every wait; long enough for a slow machine.
-  static final Duration TIMEOUT = Poll.TIMEOUT;
+  public static final Duration TIMEOUT = Poll.TIMEOUT;
 
-  static final Pattern TOKEN = Pattern.compile("swarm1-[A-Za-z0-9_.=-]+");
+  public static final Pattern TOKEN = Pattern.compile("swarm1-[A-Za-z0-9_.=-]+");
   private static final Pattern LEADER = Pattern.compile("\"leader\": *\"([^\"]+)\"");
 
   /// The default external vault, which is used once its directory exists. See
   /// [TestNode#sharedVault].
-  static final String SHARED_VAULT = "../shared";
+  public static final String SHARED_VAULT = "../shared";
 
   private final UnaryOperator<String> regions;
   private final List<String> vaults;
@@ -44,17 +44,17 @@ final class TestCluster implements AutoCloseable {
   private final String network;
   private final List<TestNode> all = new ArrayList<>();
 
-  TestCluster() throws Exception {
+  public TestCluster() throws Exception {
     this(_ -> "default");
   }
 
   /// @param regions maps each node's name to its region
-  TestCluster(UnaryOperator<String> regions) throws Exception {
+  public TestCluster(UnaryOperator<String> regions) throws Exception {
     this(regions, List.of(SHARED_VAULT));
   }
 
   /// @param vaults the external vaults of all nodes
-  TestCluster(UnaryOperator<String> regions, List<String> vaults) throws Exception {
+  public TestCluster(UnaryOperator<String> regions, List<String> vaults) throws Exception {
     this.regions = regions;
     this.vaults = vaults;
     directory = Files.createTempDirectory("swarm");
@@ -63,31 +63,31 @@ final class TestCluster implements AutoCloseable {
   }
 
   /// Adds these configuration sections to all nodes that are added later. See [TestNode#configure].
-  void configure(String sections) {
+  public void configure(String sections) {
     extraConfig = sections;
   }
 
   /// Runs the nodes that are added from now on as [InProcessNode]s, except those with these names.
   /// A node needs a process if the test kills it or sets its environment.
-  TestCluster inProcessExcept(String... names) {
+  public TestCluster inProcessExcept(String... names) {
     inProcess = Predicate.not(List.of(names)::contains);
     return this;
   }
 
   /// Runs all nodes that are added from now on as [InProcessNode]s.
-  TestCluster inProcess() {
+  public TestCluster inProcess() {
     return inProcessExcept();
   }
 
   /// Gives the nodes that are added from now on the product's default timeouts, for a test that
   /// waits for the detection of failures. Such a test must tolerate an election at any time.
-  TestCluster withFastFailover() {
+  public TestCluster withFastFailover() {
     profile = "lan";
     return this;
   }
 
   /// Creates a node that has not been started and is not a cluster member yet.
-  TestNode add(String name) throws IOException {
+  public TestNode add(String name) throws IOException {
     var daemon =
         new TestNode(
             name, regions.apply(name), network + (all.size() + 1), directory.resolve(name), vaults);
@@ -101,7 +101,7 @@ final class TestCluster implements AutoCloseable {
   }
 
   /// Founds a cluster, starts its first node, and waits until that node is ready.
-  TestNode found(String name) throws Exception {
+  public TestNode found(String name) throws Exception {
     var first = add(name);
     first.init();
     first.start();
@@ -112,7 +112,7 @@ final class TestCluster implements AutoCloseable {
   /// Joins and starts a new node, using a token created on the given node.
   ///
   /// @param options the options of `swarmctl token create`
-  TestNode join(TestNode at, String name, String... options) throws Exception {
+  public TestNode join(TestNode at, String name, String... options) throws Exception {
     var daemon = add(name);
     daemon.join(token(at, options)).mustSucceed();
     daemon.start();
@@ -120,7 +120,7 @@ final class TestCluster implements AutoCloseable {
   }
 
   /// Kills a node and starts it again with another address.
-  TestNode move(TestNode node) throws Exception {
+  public TestNode move(TestNode node) throws Exception {
     node.kill();
     all.remove(node);
     moves++;
@@ -139,7 +139,7 @@ final class TestCluster implements AutoCloseable {
   }
 
   /// Creates a join token.
-  String token(TestNode at, String... options) {
+  public String token(TestNode at, String... options) {
     var arguments = new ArrayList<>(List.of("token", "create"));
     arguments.addAll(List.of(options));
     String text = at.ctl(arguments.toArray(new String[0])).mustSucceed();
@@ -152,24 +152,24 @@ final class TestCluster implements AutoCloseable {
 
   /// Returns the leader's name according to the given node, or an empty string if there is no
   /// leader.
-  String leader(TestNode at) {
+  public String leader(TestNode at) {
     Result ran = at.ctl("status", "-o", "json");
     var matcher = LEADER.matcher(ran.text());
     return ran.code() == 0 && matcher.find() ? matcher.group(1) : "";
   }
 
-  TestNode named(String name) {
+  public TestNode named(String name) {
     return all.stream().filter(node -> node.name().equals(name)).findFirst().orElseThrow();
   }
 
   /// Waits for a condition. After a timeout, fails with the logs of all nodes.
-  void await(String what, Callable<Boolean> condition) throws Exception {
+  public void await(String what, Callable<Boolean> condition) throws Exception {
     Poll.until(() -> what + "\n" + logs(), TIMEOUT, condition::call);
   }
 
   /// Waits until all running nodes are ready, agree on a leader, see each other in gossip, have all
   /// possible voters in every placement group, and have no job that is due or in progress.
-  void awaitStable() {
+  public void awaitStable() {
     try (var check = new StabilityCheck(all.stream().filter(TestNode::isStarted).toList())) {
       Poll.until(
           () -> "the cluster is stable: " + check.obstacles() + "\n" + logs(),
@@ -178,7 +178,7 @@ final class TestCluster implements AutoCloseable {
     }
   }
 
-  String logs() {
+  public String logs() {
     return all.stream().map(TestNode::logTail).collect(Collectors.joining("\n"));
   }
 
@@ -204,7 +204,7 @@ final class TestCluster implements AutoCloseable {
   }
 
   /// Returns the leader according to the given node, after waiting for the end of an election.
-  TestNode awaitLeader(TestNode at) throws Exception {
+  public TestNode awaitLeader(TestNode at) throws Exception {
     var names = new ArrayList<String>();
     await("there is a leader", () -> names.add(leader(at)) && !names.getLast().isEmpty());
     return named(names.getLast());

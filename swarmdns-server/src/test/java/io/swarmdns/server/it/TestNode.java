@@ -37,10 +37,10 @@ import org.xbill.DNS.Type;
 
 /// A node with its own directory and loopback address, on which it uses the default ports. It runs
 /// as a `swarmdnsd` process, or as an [InProcessNode].
-final class TestNode implements AutoCloseable {
+public final class TestNode implements AutoCloseable {
   private static final int DNS_PORT = 5300;
   private static final int CLUSTER_PORT = 7530;
-  static final int STATUS_PORT = 5380;
+  public static final int STATUS_PORT = 5380;
   private static final int LOG_TAIL_CHARACTERS = 6000;
   private static final Duration STOP_TIMEOUT = Poll.TIMEOUT;
   private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(2);
@@ -50,7 +50,7 @@ final class TestNode implements AutoCloseable {
 
   /// The port of the node's only resolver, on the node's own address. Nothing listens there unless
   /// a test starts a server, so no test reaches the system's resolvers.
-  static final int RESOLVER_PORT = 5354;
+  public static final int RESOLVER_PORT = 5354;
 
   private final String name;
   private final String address;
@@ -65,7 +65,7 @@ final class TestNode implements AutoCloseable {
   /// @param address an address in 127.0.0.0/8
   /// @param directory created if missing; its path must be short, because it contains a Unix socket
   /// @param vaults the external vaults
-  TestNode(String name, String region, String address, Path directory, List<String> vaults)
+  public TestNode(String name, String region, String address, Path directory, List<String> vaults)
       throws IOException {
     this.name = name;
     this.address = address;
@@ -92,79 +92,79 @@ final class TestNode implements AutoCloseable {
                 RESOLVER_PORT));
   }
 
-  String name() {
+  public String name() {
     return name;
   }
 
   /// Returns the node's DNS address.
-  InetSocketAddress dns() {
+  public InetSocketAddress dns() {
     return new InetSocketAddress(address, DNS_PORT);
   }
 
   /// Returns the address of the control port, to which `swarmctl` connects.
-  String control() {
+  public String control() {
     return address + ":" + CLUSTER_PORT;
   }
 
   /// Returns the node's DNS address.
-  InetSocketAddress nameServer() {
+  public InetSocketAddress nameServer() {
     return new InetSocketAddress(address, DNS_PORT);
   }
 
   /// Appends sections to the configuration file, replacing `ADDRESS` with the node's address.
-  void configure(String more) throws IOException {
+  public void configure(String more) throws IOException {
     Files.writeString(configuration(), more.replace("ADDRESS", address), StandardOpenOption.APPEND);
   }
 
   /// Adds a setting, such as `follow: true`, to the section `swarm` of the configuration file.
-  void configureSwarm(String setting) throws IOException {
+  public void configureSwarm(String setting) throws IOException {
     var text = Files.readString(configuration());
     Files.writeString(configuration(), text.replace("swarm: {", "swarm: {" + setting + ", "));
   }
 
-  String address() {
+  public String address() {
     return address;
   }
 
   /// Returns the data directory.
-  Path data() {
+  public Path data() {
     return directory.resolve("data");
   }
 
   /// Returns the node's own backup vault.
-  Path vault() {
+  public Path vault() {
     return data().resolve("backup");
   }
 
   /// Returns the external vault that all nodes of the cluster use once the directory exists.
-  Path sharedVault() {
+  public Path sharedVault() {
     return directory.resolveSibling("shared");
   }
 
   /// Returns the SoftHSM configuration file, which specifies the token directory.
-  Path softHsmConfig() {
+  public Path softHsmConfig() {
     return directory.resolve("softhsm2.conf");
   }
 
-  Path configuration() {
+  public Path configuration() {
     return directory.resolve("swarmdns.yaml");
   }
 
   /// Returns the identity file of the first administrator, if this node founded the cluster.
-  Path administrator() {
+  public Path administrator() {
     return directory.resolve("admin.pem");
   }
 
   /// Returns the cluster's root key file, if this node founded the cluster.
-  Path rootKey() {
+  public Path rootKey() {
     return directory.resolve("swarm-root.key");
   }
 
-  void init() {
+  public void init() {
     runInThisJvm(command("init")).mustSucceed();
   }
 
-  Result join(String token) {
+  public Result join(String token) {
     return runInThisJvm(command("join", token));
   }
 
@@ -177,24 +177,25 @@ final class TestNode implements AutoCloseable {
   /// Restores a cluster from a vault, with this node as its first member.
   ///
   /// @param vault a directory or a bucket URL
-  Result restore(String vault, Path key, String... more) throws IOException, InterruptedException {
+  public Result restore(String vault, Path key, String... more)
+      throws IOException, InterruptedException {
     var arguments = new ArrayList<>(List.of("--from", vault, "--key", key.toString()));
     arguments.addAll(List.of(more));
     return JavaProgram.SWARMDNSD.run(command("restore", arguments.toArray(new String[0])));
   }
 
   /// Runs `swarmdnsd recover`. The node must be stopped.
-  Result recover() {
+  public Result recover() {
     return runInThisJvm(command("recover", "--i-know-that-edits-may-be-lost"));
   }
 
   /// Runs `swarmdnsd run` as a process, for a node that is expected to exit by itself.
-  Result runUntilExit() throws IOException, InterruptedException {
+  public Result runUntilExit() throws IOException, InterruptedException {
     return JavaProgram.SWARMDNSD.run(command("run"));
   }
 
   /// Extracts the backup of a node's own files into a directory.
-  Result restoreFiles(Path vault, Path key, String node, Path into)
+  public Result restoreFiles(Path vault, Path key, String node, Path into)
       throws IOException, InterruptedException {
     return restore(vault.toString(), key, "--files", into.toString(), "--node", node);
   }
@@ -211,28 +212,28 @@ final class TestNode implements AutoCloseable {
   }
 
   /// Selects the build and the environment for [#start], [#daemon] and [#ctlProcess].
-  void runWith(Optional<Path> install, Map<String, String> environment) {
+  public void runWith(Optional<Path> install, Map<String, String> environment) {
     this.install = install;
     this.environment = environment;
   }
 
   /// Runs a command of `swarmdnsd` as a process.
-  Result daemon(String command, String... more) throws IOException, InterruptedException {
+  public Result daemon(String command, String... more) throws IOException, InterruptedException {
     return JavaProgram.SWARMDNSD.from(install).run(command(command, more), environment);
   }
 
   /// Runs `swarmctl` as a process, so that it shares the node's clock.
-  Result ctlProcess(String line) throws IOException, InterruptedException {
+  public Result ctlProcess(String line) throws IOException, InterruptedException {
     var arguments = (line + " --socket " + data().resolve("admin.sock")).split(" ");
     return JavaProgram.SWARMCTL.from(install).run(List.of(arguments), environment);
   }
 
-  InProcessNode inProcess() {
+  public InProcessNode inProcess() {
     return Objects.requireNonNull(inProcess, "the node is not running in this JVM");
   }
 
   /// Starts the node without waiting until it is ready.
-  void start() throws IOException {
+  public void start() throws IOException {
     if (!isInProcess) {
       start(Map.of(SoftHsmToken.VARIABLE, softHsmConfig().toString()));
       return;
@@ -244,25 +245,25 @@ final class TestNode implements AutoCloseable {
     }
   }
 
-  void start(Map<String, String> variables) throws IOException {
+  public void start(Map<String, String> variables) throws IOException {
     var all = new HashMap<>(environment);
     all.putAll(variables);
     process = JavaProgram.SWARMDNSD.from(install).start(log(), command("run"), all);
   }
 
   /// Starts the node with a complete command line.
-  void start(List<String> command) throws IOException {
+  public void start(List<String> command) throws IOException {
     var output = ProcessBuilder.Redirect.appendTo(log().toFile());
     process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output).start();
   }
 
   /// Sends SIGKILL and waits for the process to exit.
-  void kill() throws InterruptedException {
+  public void kill() throws InterruptedException {
     awaitExit(running().destroyForcibly());
   }
 
   /// Stops the node gracefully (SIGTERM) and waits for it to exit.
-  void stop() throws InterruptedException {
+  public void stop() throws InterruptedException {
     if (inProcess != null) {
       close();
       return;
@@ -287,7 +288,7 @@ final class TestNode implements AutoCloseable {
     return now;
   }
 
-  long pid() {
+  public long pid() {
     return running().pid();
   }
 
@@ -296,13 +297,13 @@ final class TestNode implements AutoCloseable {
     return inProcess != null || process != null;
   }
 
-  boolean isAlive() {
+  public boolean isAlive() {
     var now = process;
     return inProcess != null || (now != null && now.isAlive());
   }
 
   /// Runs `swarmctl` through this node's admin socket.
-  Result ctl(String... arguments) {
+  public Result ctl(String... arguments) {
     return Swarmctl.run(
         Stream.concat(
                 Stream.of(arguments),
@@ -311,11 +312,11 @@ final class TestNode implements AutoCloseable {
   }
 
   /// Returns whether the node's `/ready` endpoint responds with status 200.
-  boolean isReady() {
+  public boolean isReady() {
     return passes("/ready");
   }
 
-  boolean passes(String healthCheck) {
+  public boolean passes(String healthCheck) {
     var uri = URI.create("http://" + address + ":" + STATUS_PORT + healthCheck);
     try {
       var request = HttpRequest.newBuilder(uri).timeout(QUERY_TIMEOUT).build();
@@ -329,7 +330,7 @@ final class TestNode implements AutoCloseable {
   }
 
   /// Returns the response body for a path on the node's metrics port.
-  String httpGet(String path) throws IOException, InterruptedException {
+  public String httpGet(String path) throws IOException, InterruptedException {
     var uri = URI.create("http://" + address + ":" + STATUS_PORT + path);
     return HTTP.send(
             HttpRequest.newBuilder(uri).timeout(STOP_TIMEOUT).build(), BodyHandlers.ofString())
@@ -337,7 +338,7 @@ final class TestNode implements AutoCloseable {
   }
 
   /// Returns the value of a metric. The name includes any labels.
-  double metric(String name) throws IOException, InterruptedException {
+  public double metric(String name) throws IOException, InterruptedException {
     return httpGet("/metrics")
         .lines()
         .filter(line -> line.startsWith(name + " "))
@@ -348,7 +349,7 @@ final class TestNode implements AutoCloseable {
 
   /// Returns the RDATA of the answer records, or empty if there is no response or the response code
   /// is not NOERROR.
-  Optional<List<String>> query(String owner, int type) throws IOException {
+  public Optional<List<String>> query(String owner, int type) throws IOException {
     var query = Message.newQuery(Record.newRecord(Name.fromString(owner), type, DClass.IN));
     try (var client = new UdpClient(dns(), QUERY_TIMEOUT, 1)) {
       var bytes = client.query(query.toWire());
@@ -366,7 +367,7 @@ final class TestNode implements AutoCloseable {
   }
 
   /// Returns the response code of an SOA query, or -1 if there is no response.
-  int rcode(String owner) throws IOException {
+  public int rcode(String owner) throws IOException {
     var query = Message.newQuery(Record.newRecord(Name.fromString(owner), Type.SOA, DClass.IN));
     try (var client = new UdpClient(dns(), QUERY_TIMEOUT, 1)) {
       var bytes = client.query(query.toWire());
@@ -377,7 +378,7 @@ final class TestNode implements AutoCloseable {
   }
 
   /// Whether the node answers with exactly this address.
-  boolean answers(String owner, String expected) {
+  public boolean answers(String owner, String expected) {
     try {
       return query(owner, Type.A).equals(Optional.of(List.of(expected)));
     } catch (IOException e) {
@@ -385,12 +386,12 @@ final class TestNode implements AutoCloseable {
     }
   }
 
-  Path log() {
+  public Path log() {
     return directory.resolve("log");
   }
 
   /// Returns the end of the node's log output.
-  String logTail() {
+  public String logTail() {
     try {
       String text = Files.exists(log()) ? Files.readString(log()) : "";
       return name + ":\n" + text.substring(Math.max(0, text.length() - LOG_TAIL_CHARACTERS));

@@ -43,14 +43,14 @@ import javax.net.ssl.SSLContext;
 
 /// Sends DNS messages to nodes from chosen source addresses, over every transport. Connections are
 /// reused, and certificates are not verified. Not thread-safe.
-final class TransportClients implements AutoCloseable {
+public final class TransportClients implements AutoCloseable {
   private static final int TIMEOUT_MILLIS = (int) Poll.TIMEOUT.toMillis();
   private static final int RETRANSMIT_MILLIS = 2_000;
   private static final int MESSAGE_BYTES_MAX = 65_535;
   private static final int LENGTH_BYTES = 2;
   private static final String CONTENT_LENGTH = "content-length:";
 
-  enum Transport {
+  public enum Transport {
     UDP(5300),
     TCP(5300),
     TLS(8853),
@@ -71,11 +71,12 @@ final class TransportClients implements AutoCloseable {
   private final Map<Route, Socket> sockets = new HashMap<>();
   private final Map<Route, QuicChannel> connections = new HashMap<>();
 
-  TransportClients() throws GeneralSecurityException {
+  public TransportClients() throws GeneralSecurityException {
     tls.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
   }
 
-  byte[] send(Transport transport, String source, String server, byte[] query) throws Exception {
+  public byte[] send(Transport transport, String source, String server, byte[] query)
+      throws Exception {
     var route = new Route(source, new InetSocketAddress(server, transport.port));
     return switch (transport) {
       case UDP -> udp(source, route.server(), query);
@@ -86,7 +87,8 @@ final class TransportClients implements AutoCloseable {
     };
   }
 
-  static byte[] udp(String source, InetSocketAddress server, byte[] query) throws IOException {
+  public static byte[] udp(String source, InetSocketAddress server, byte[] query)
+      throws IOException {
     try (var socket = new DatagramSocket(new InetSocketAddress(source, 0))) {
       socket.connect(server);
       socket.setSoTimeout(RETRANSMIT_MILLIS);

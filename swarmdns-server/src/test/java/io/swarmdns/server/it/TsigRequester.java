@@ -26,11 +26,11 @@ import org.xbill.DNS.Update;
 /// response message, followed by the data of its A and PTR records.
 ///
 /// @param key the name of the TSIG key; empty for unsigned requests
-record TsigRequester(InetSocketAddress server, String source, String key) {
+public record TsigRequester(InetSocketAddress server, String source, String key) {
   private static final String SECRET = "c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0MDA=";
 
   /// Writes the keys in the format of `named.conf`.
-  static Path writeKeys(Path file, String... names) throws IOException {
+  public static Path writeKeys(Path file, String... names) throws IOException {
     return Files.write(
         file,
         List.of(names).stream()
@@ -39,15 +39,15 @@ record TsigRequester(InetSocketAddress server, String source, String key) {
             .toList());
   }
 
-  String query(String name, int type) throws IOException {
+  public String query(String name, int type) throws IOException {
     return send(question(name, type));
   }
 
-  String transfer(String zone) throws IOException {
+  public String transfer(String zone) throws IOException {
     return query(zone, Type.AXFR);
   }
 
-  String sendNotify(String zone) throws IOException {
+  public String sendNotify(String zone) throws IOException {
     var message = question(zone, Type.SOA);
     message.getHeader().setOpcode(Opcode.NOTIFY);
     message.getHeader().unsetFlag(Flags.RD);
@@ -55,7 +55,7 @@ record TsigRequester(InetSocketAddress server, String source, String key) {
   }
 
   /// Replaces the address of `www`, provided that the required names exist.
-  String update(String zone, String address, String... required) throws IOException {
+  public String update(String zone, String address, String... required) throws IOException {
     var origin = Name.fromString(zone);
     var update = new Update(origin);
     for (var name : required) {
@@ -65,7 +65,7 @@ record TsigRequester(InetSocketAddress server, String source, String key) {
     return send(update);
   }
 
-  String add(String zone, String owner, int type, String data) throws IOException {
+  public String add(String zone, String owner, int type, String data) throws IOException {
     var origin = Name.fromString(zone);
     var update = new Update(origin);
     update.add(Name.fromString(owner, origin), type, 60, data);

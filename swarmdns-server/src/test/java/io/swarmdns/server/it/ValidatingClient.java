@@ -23,7 +23,7 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
 /// Validates a zone with dnsjava at any date, and plays the part of its parent zone.
-final class ValidatingClient {
+public final class ValidatingClient {
   private final String zone;
   private final Set<Integer> usedZsks = new HashSet<>();
 
@@ -32,7 +32,7 @@ final class ValidatingClient {
 
   private String failure = "";
 
-  ValidatingClient(String zone) {
+  public ValidatingClient(String zone) {
     this.zone = zone;
   }
 
@@ -41,15 +41,15 @@ final class ValidatingClient {
   }
 
   /// The number of keys that have signed a validated answer.
-  int usedZsks() {
+  public int usedZsks() {
     return usedZsks.size();
   }
 
-  void removeDs() {
+  public void removeDs() {
     anchors = Set.of();
   }
 
-  void trustCurrentKeys(TestNode node) throws IOException {
+  public void trustCurrentKeys(TestNode node) throws IOException {
     anchors =
         query(node, zone, Type.DNSKEY).sigs().stream()
             .map(RRSIGRecord::getFootprint)
@@ -57,14 +57,14 @@ final class ValidatingClient {
   }
 
   /// Returns the tags in the zone's CDS records.
-  Set<Integer> wantedDs(TestNode node) throws IOException {
+  public Set<Integer> wantedDs(TestNode node) throws IOException {
     return query(node, zone, Type.CDS).rrs().stream()
         .map(record -> ((DSRecord) record).getFootprint())
         .collect(Collectors.toSet());
   }
 
   /// Publishes the DS records that the zone requests, and returns whether they have changed.
-  boolean followCds(TestNode node) throws IOException {
+  public boolean followCds(TestNode node) throws IOException {
     var wanted = wantedDs(node);
     if (wanted.isEmpty() || wanted.equals(anchors)) {
       return false;
@@ -74,7 +74,7 @@ final class ValidatingClient {
   }
 
   /// Returns whether the SOA record and the addresses of these names are secure.
-  boolean validates(TestNode node, List<String> names, Instant now) {
+  public boolean validates(TestNode node, List<String> names, Instant now) {
     try {
       var dnskeys = query(node, zone, Type.DNSKEY);
       var keys = dnskeys.rrs().stream().map(DNSKEYRecord.class::cast).toList();

@@ -17,7 +17,7 @@ import org.xbill.DNS.Update;
 /// version that set it, so that a partly applied version is detected.
 ///
 /// @param origin the zone name, with a trailing dot
-record VersionedZone(String origin) {
+public record VersionedZone(String origin) {
   private static final int NAMES = 10_000;
   private static final int PARTS = 10;
   private static final int TTL = 300;
@@ -36,17 +36,17 @@ record VersionedZone(String origin) {
   }
 
   /// Returns a name that the version changes.
-  String changed(int version) {
+  public String changed(int version) {
     return owner(version % PARTS);
   }
 
   /// Returns the address that the version assigns to the names that it changes.
-  String changedTo(int version) {
+  public String changedTo(int version) {
     return address(version);
   }
 
   /// Returns the version as a zone file. The serial is always 1.
-  String text(int version) {
+  public String text(int version) {
     return IntStream.range(0, NAMES)
         .mapToObj(name -> owner(name) + " A " + address(source(version, name)))
         .collect(
@@ -62,7 +62,7 @@ record VersionedZone(String origin) {
   }
 
   /// Returns the UPDATE that turns the previous version into this one.
-  Update update(int version) throws IOException {
+  public Update update(int version) throws IOException {
     var update = new Update(Name.fromString(origin));
     for (int name = version % PARTS; name < NAMES; name += PARTS) {
       update.replace(Name.fromString(owner(name)), Type.A, TTL, address(version));
@@ -71,7 +71,7 @@ record VersionedZone(String origin) {
   }
 
   /// Returns the version that the records represent. Fails if they are not one complete version.
-  int versionOf(List<Record> records) {
+  public int versionOf(List<Record> records) {
     int[] sources = new int[NAMES];
     Arrays.fill(sources, -1);
     for (var record : records) {

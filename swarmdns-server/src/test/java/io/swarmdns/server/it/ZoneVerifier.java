@@ -15,20 +15,20 @@ import org.xbill.DNS.ZoneTransferIn;
 /// tools.
 ///
 /// @param directory where the transferred zone is written
-record ZoneVerifier(Path directory) {
+public record ZoneVerifier(Path directory) {
   private static final Program PROGRAM = new Program("dnssec-verify", "bind9-utils");
 
   private static final Program ZONEMD_VERIFIER = new Program("ldns-verify-zone", "ldnsutils");
 
   /// Skips the test if a tool is not installed.
-  static void assumeInstalled() {
+  public static void assumeInstalled() {
     for (var program : List.of(PROGRAM, ZONEMD_VERIFIER)) {
       program.assumeInstalled();
     }
   }
 
   /// The signing state of a zone.
-  enum Signing {
+  public enum Signing {
     /// The zone has no DNSKEY records.
     NONE,
     SIGNED,
@@ -36,7 +36,7 @@ record ZoneVerifier(Path directory) {
     DIGESTED
   }
 
-  Signing verify(TestNode node, String zone) throws Exception {
+  public Signing verify(TestNode node, String zone) throws Exception {
     var address = node.dns().getAddress().getHostAddress();
     var transfer =
         ZoneTransferIn.newAXFR(Name.fromString(zone), address, node.dns().getPort(), null);

@@ -1,0 +1,4 @@
+@NullMarked
+package io.swarmdns.server.it.dnssec;
+
+import org.jspecify.annotations.NullMarked;

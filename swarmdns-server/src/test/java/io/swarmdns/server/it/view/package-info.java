@@ -1,0 +1,4 @@
+@NullMarked
+package io.swarmdns.server.it.view;
+
+import org.jspecify.annotations.NullMarked;
