@@ -10,7 +10,7 @@ import io.swarmdns.authority.leader.Uploader;
 import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.memory.MemoryAdmission;
-import io.swarmdns.authority.memory.MemoryGuard;
+import io.swarmdns.authority.memory.MemoryMonitor;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.GroupState;
@@ -76,7 +76,7 @@ public final class TestGroup implements AutoCloseable {
     var random = new SecureRandom();
     var editor =
         new Editor(state, own, log, serial, clock, random::nextLong, () -> FeatureLevel.CURRENT);
-    var memory = new MemoryAdmission(MemoryGuard.INSTANCE, List::of);
+    var memory = new MemoryAdmission(MemoryMonitor.INSTANCE, List::of);
     var uploader = new Uploader(editor, parser, state, hasher, workers, memory);
     progress = new ProgressExchange(node, log, state, board, _ -> Optional.empty());
     peer =

@@ -46,7 +46,7 @@ public final class DirectoryVault extends OwnVault {
   private final Optional<Path> required;
 
   private final Room allowed;
-  private final CapacityGuard capacity;
+  private final CapacityCheck capacity;
   private final ExclusiveRename names;
 
   /// Creates a vault without space limits.
@@ -72,7 +72,7 @@ public final class DirectoryVault extends OwnVault {
     this.directory = directory;
     this.required = required;
     allowed = capacity;
-    this.capacity = new CapacityGuard(this, capacity);
+    this.capacity = new CapacityCheck(this, capacity);
     names = new ExclusiveRename(directory.resolve(DRAFTS).resolve(LOCK), links);
   }
 

@@ -163,7 +163,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
       return CompletableFuture.completedFuture(notLeader());
     }
     var full =
-        HeapGuard.INSTANCE
+        HeapCheck.INSTANCE
             .rejection(request, progress::fullVoter)
             .or(() -> uploader.memory().rejection(request));
     if (full.isPresent() && !editor.isKnown(request.getChangeset().getRequestId())) {

@@ -5,7 +5,7 @@ import io.grpc.stub.ClientResponseObserver;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.swarmdns.authority.live.ProgressTracker;
-import io.swarmdns.authority.memory.MemoryGuard;
+import io.swarmdns.authority.memory.MemoryMonitor;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.proto.AppliedReport;
@@ -290,8 +290,8 @@ public final class ProgressExchange implements AutoCloseable {
       retry();
     }
     var position = state.position();
-    boolean full = HeapGuard.INSTANCE.isFull();
-    var memory = MemoryGuard.INSTANCE.report();
+    boolean full = HeapCheck.INSTANCE.isFull();
+    var memory = MemoryMonitor.INSTANCE.report();
     if (toLeader != null
         && toLeader.isReady()
         && (isHeartbeatDue

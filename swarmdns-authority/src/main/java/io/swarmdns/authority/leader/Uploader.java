@@ -10,8 +10,8 @@ import io.swarmdns.authority.edit.Editor;
 import io.swarmdns.authority.edit.ZoneCompletion;
 import io.swarmdns.authority.edit.ZoneEditRequest;
 import io.swarmdns.authority.memory.MemoryAdmission;
-import io.swarmdns.authority.memory.MemoryGuard;
 import io.swarmdns.authority.memory.MemoryLimitException;
+import io.swarmdns.authority.memory.MemoryMonitor;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.SpoolFile;
 import io.swarmdns.proto.Refused;
@@ -297,12 +297,13 @@ public final class Uploader {
               () ->
                   zone.isPresent()
                       ? retained(zone.get())
-                      : MemoryGuard.INSTANCE.build(() ->
+                      : MemoryMonitor.INSTANCE.build(() ->
                           zone(
                               stream
                                   .map(SpoolFile::open)
                                   .orElseGet(header.getStream()::newInput))));
-      edit = MemoryGuard.INSTANCE.build(() -> new ZoneCompletion(state, header).complete(received));
+      edit =
+          MemoryMonitor.INSTANCE.build(() -> new ZoneCompletion(state, header).complete(received));
     } catch (ChangesetRefused e) {
       return new EditOutcome.Rejected(e.refused());
     } catch (IOException e) {

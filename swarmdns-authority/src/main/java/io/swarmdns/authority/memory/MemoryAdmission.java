@@ -18,7 +18,7 @@ public final class MemoryAdmission {
   /// a bulk operation.
   private static final int SMALL_EDIT_BYTES = 16 << 10;
 
-  private final MemoryGuard guard;
+  private final MemoryMonitor guard;
   private final Supplier<List<AppliedReport>> followers;
   private final List<Reservation> reservations = new ArrayList<>();
 
@@ -46,7 +46,7 @@ public final class MemoryAdmission {
   }
 
   /// @param followers supplies the newest report of each connected follower that has a memory limit
-  public MemoryAdmission(MemoryGuard guard, Supplier<List<AppliedReport>> followers) {
+  public MemoryAdmission(MemoryMonitor guard, Supplier<List<AppliedReport>> followers) {
     this.guard = guard;
     this.followers = followers;
   }
@@ -107,7 +107,7 @@ public final class MemoryAdmission {
               .sum();
       var memory =
           node.getMemory().toBuilder().setFreeBytes(node.getMemory().getFreeBytes() - pending);
-      long peak = MemoryGuard.BUILD_FACTOR * bytes + (node.getNode().equals(sender) ? bytes : 0);
+      long peak = MemoryMonitor.BUILD_FACTOR * bytes + (node.getNode().equals(sender) ? bytes : 0);
       require(node.getNode(), memory.build(), bytes, growth, peak);
     }
     reservations.add(new Reservation(Math.max(0, growth)));
@@ -116,7 +116,7 @@ public final class MemoryAdmission {
 
   private static void require(
       String node, MemoryReport memory, long zoneBytes, long growthBytes, long peakBytes) {
-    long compaction = Math.max(memory.getCompactionBytes(), MemoryGuard.BUILD_FACTOR * zoneBytes);
+    long compaction = Math.max(memory.getCompactionBytes(), MemoryMonitor.BUILD_FACTOR * zoneBytes);
     long needed = Math.max(peakBytes, growthBytes > 0 ? growthBytes + compaction : 0);
     if (needed > Math.max(0, memory.getFreeBytes())) {
       throw new MemoryLimitException(node, memory, needed);

@@ -1,4 +1,4 @@
-/// Keeps nodes below the memory limits of their control groups. Start reading with [MemoryGuard].
+/// Keeps nodes below the memory limits of their control groups. Start reading with [MemoryMonitor].
 @NullMarked
 package io.swarmdns.authority.memory;
 

@@ -1,8 +1,8 @@
 package io.swarmdns.authority.submit;
 
 import io.swarmdns.authority.edit.ChangesetParser;
-import io.swarmdns.authority.memory.MemoryGuard;
 import io.swarmdns.authority.memory.MemoryLimitException;
+import io.swarmdns.authority.memory.MemoryMonitor;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.check.LoadedZone;
 import io.swarmdns.zone.check.SignedEdits;
@@ -41,7 +41,7 @@ public final class LoadedZoneText implements AutoCloseable {
   public static LoadedZoneText load(
       ZoneSource source, ZoneId zone, ImportBase base, ImportTracker stage) throws IOException {
     try {
-      return MemoryGuard.INSTANCE.build(() -> read(source, zone, base, stage));
+      return MemoryMonitor.INSTANCE.build(() -> read(source, zone, base, stage));
     } catch (MemoryLimitException e) {
       return new LoadedZoneText(Optional.empty(), Optional.of(e.refused(zone.toString())), false);
     }

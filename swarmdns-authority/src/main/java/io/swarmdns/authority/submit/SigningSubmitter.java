@@ -4,8 +4,8 @@ import static io.swarmdns.authority.state.Resigning.AUTHOR;
 
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
-import io.swarmdns.authority.memory.MemoryGuard;
 import io.swarmdns.authority.memory.MemoryLimitException;
+import io.swarmdns.authority.memory.MemoryMonitor;
 import io.swarmdns.authority.state.Resigning;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SettingsChange;
@@ -71,7 +71,7 @@ public record SigningSubmitter(GroupContext group, RandomGenerator random) {
         }
         int serial = group.store().nextSerial(base.serial());
         var signed =
-            MemoryGuard.INSTANCE.build(
+            MemoryMonitor.INSTANCE.build(
                 () -> WholeSigner.sign(base, serial, plan.get(), group.store().hasher(), workers));
         try {
           return replace(base, validated(signed, signer), Resigning.FULL_SIGNING_COMMENT);
@@ -107,9 +107,9 @@ public record SigningSubmitter(GroupContext group, RandomGenerator random) {
         }
         int serial = store.nextSerial(overlay.get().serial());
         built.add(
-            MemoryGuard.INSTANCE.build(
+            MemoryMonitor.INSTANCE.build(
                 () -> new OverlayBuilder(base.get(), overlay.get(), store.hasher()).build(serial)));
-        MemoryGuard.INSTANCE.build(() -> sign.apply(built.getFirst())).ifPresent(built::add);
+        MemoryMonitor.INSTANCE.build(() -> sign.apply(built.getFirst())).ifPresent(built::add);
         var next = built.size() == 1 ? built.getFirst() : validated(built.getLast(), signer);
         return replace(overlay.get(), next, "rebuilt from the base zone");
       }

@@ -138,7 +138,7 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
             .or(() ->
                 isLostReadOnly(job)
                     ? Optional.empty()
-                    : ZoneFileGuard.rejection(group.state(), job.zone(), job.fileAt()));
+                    : ZoneFileRules.rejection(group.state(), job.zone(), job.fileAt()));
     if (rejection.isPresent()) {
       return unlessRepeated(job, rejection.get());
     }

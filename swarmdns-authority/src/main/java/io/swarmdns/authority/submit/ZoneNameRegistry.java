@@ -282,7 +282,7 @@ public record ZoneNameRegistry(
       var follows =
           change.fromPrimary()
               ? Optional.<Refused>empty()
-              : ZoneFileGuard.rejection(rootGroup.state(), zone, "");
+              : ZoneFileRules.rejection(rootGroup.state(), zone, "");
       if (follows.isPresent()) {
         return follows;
       }

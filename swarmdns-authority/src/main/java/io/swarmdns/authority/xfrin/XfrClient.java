@@ -8,8 +8,8 @@ import io.swarmdns.authority.client.OutboundQuery;
 import io.swarmdns.authority.client.RefusedException;
 import io.swarmdns.authority.client.TargetServer;
 import io.swarmdns.authority.client.TransferFailed;
-import io.swarmdns.authority.memory.MemoryGuard;
 import io.swarmdns.authority.memory.MemoryLimitException;
+import io.swarmdns.authority.memory.MemoryMonitor;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
@@ -146,7 +146,7 @@ record XfrClient(NameHash hasher, DnsClient client) {
     /// record.
     Received.Axfr readAxfr() throws TransferFailed {
       try {
-        return MemoryGuard.INSTANCE.build(this::buildZone);
+        return MemoryMonitor.INSTANCE.build(this::buildZone);
       } catch (MemoryLimitException e) {
         throw new TransferFailed(String.valueOf(e.getMessage()));
       }

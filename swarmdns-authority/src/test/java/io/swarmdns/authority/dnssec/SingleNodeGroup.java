@@ -10,7 +10,7 @@ import io.swarmdns.authority.leader.Uploader;
 import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.memory.MemoryAdmission;
-import io.swarmdns.authority.memory.MemoryGuard;
+import io.swarmdns.authority.memory.MemoryMonitor;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
@@ -68,7 +68,7 @@ final class SingleNodeGroup {
             new ZoneTextLoader(hasher, clock), state::deletedSerial, store::serialAfter);
     var editor =
         new Editor(state, own, log, new SerialExecutor(), clock, () -> number, () -> level(state));
-    var memory = new MemoryAdmission(MemoryGuard.INSTANCE, List::of);
+    var memory = new MemoryAdmission(MemoryMonitor.INSTANCE, List::of);
     var uploader = new Uploader(editor, parser, state, hasher, Runnable::run, memory);
     var board = new ProgressTracker();
     // There are no other nodes to notify or wait for, so scheduled tasks are discarded.

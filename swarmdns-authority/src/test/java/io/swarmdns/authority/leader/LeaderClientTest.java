@@ -14,7 +14,7 @@ import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.Editor;
 import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.memory.MemoryAdmission;
-import io.swarmdns.authority.memory.MemoryGuard;
+import io.swarmdns.authority.memory.MemoryMonitor;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
@@ -130,7 +130,7 @@ final class LeaderClientTest {
         new ChangesetParser(
             new ZoneTextLoader(hasher, clock), state::deletedSerial, store::serialAfter);
     var editor = new Editor(state, own, log, workers, clock, () -> 1, () -> FeatureLevel.CURRENT);
-    var memory = new MemoryAdmission(MemoryGuard.INSTANCE, List::of);
+    var memory = new MemoryAdmission(MemoryMonitor.INSTANCE, List::of);
     var uploader = new Uploader(editor, parser, state, hasher, workers, memory);
     var progress =
         new ProgressExchange("a", log, state, new ProgressTracker(), _ -> Optional.empty());

@@ -16,7 +16,7 @@ import io.swarmdns.authority.edit.ChangesetParser;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.Editor;
 import io.swarmdns.authority.memory.MemoryAdmission;
-import io.swarmdns.authority.memory.MemoryGuard;
+import io.swarmdns.authority.memory.MemoryMonitor;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
@@ -118,7 +118,7 @@ final class UploadStreamTest {
             new ZoneTextLoader(hasher, clock), state::deletedSerial, store::serialAfter);
     var editor =
         new Editor(state, proposedVersions, log, serial, clock, () -> 7, () -> FeatureLevel.FIRST);
-    var memory = new MemoryAdmission(MemoryGuard.INSTANCE, List::of);
+    var memory = new MemoryAdmission(MemoryMonitor.INSTANCE, List::of);
     uploader = new Uploader(editor, parser, state, hasher, workers, memory);
     server =
         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))

@@ -23,7 +23,7 @@ final class MemoryAdmissionTest {
   private final AppliedReport.Builder follower = AppliedReport.newBuilder().setNode("n2");
   private final MemoryAdmission admission =
       new MemoryAdmission(
-          new MemoryGuard(Optional.empty(), () -> 0, () -> 0), () -> List.of(follower.build()));
+          new MemoryMonitor(Optional.empty(), () -> 0, () -> 0), () -> List.of(follower.build()));
 
   private void report(long freeMib, long compactionMib) {
     follower

@@ -18,7 +18,7 @@ import io.swarmdns.authority.leader.Uploader;
 import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.memory.MemoryAdmission;
-import io.swarmdns.authority.memory.MemoryGuard;
+import io.swarmdns.authority.memory.MemoryMonitor;
 import io.swarmdns.authority.notify.NotifyService;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SettingsWriter;
@@ -62,7 +62,7 @@ final class NodeTransfers {
     var parser =
         new ChangesetParser(
             new ZoneTextLoader(hasher, clock), state::deletedSerial, store::serialAfter);
-    var memory = new MemoryAdmission(MemoryGuard.INSTANCE, List::of);
+    var memory = new MemoryAdmission(MemoryMonitor.INSTANCE, List::of);
     var uploader = new Uploader(editor, parser, state, hasher, threads, memory);
     // The simulation exchanges progress reports itself, so this ProgressExchange is disabled.
     var silent = new SimTimer(process, outside.queue());

@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.backup;
 
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.cluster.backup.vault.VaultHealth;
+import io.swarmdns.cluster.backup.vault.VaultMaintenanceResult;
 import io.swarmdns.cluster.status.BackupSummary;
 import io.swarmdns.proto.SavedGroup;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -22,7 +22,7 @@ public final class BackupSummaryCollector {
   private BackupSummaryCollector() {}
 
   /// @param health the health of this node's vault
-  public static BackupSummary of(Settings settings, VaultHealth health, Instant now) {
+  public static BackupSummary of(Settings settings, VaultMaintenanceResult health, Instant now) {
     var spreads = new TreeMap<String, Integer>(Map.of(NONE, 0));
     for (Spread spread : Spread.values()) {
       if (spread != Spread.UNRECOGNIZED && spread != Spread.SPREAD_UNSPECIFIED) {

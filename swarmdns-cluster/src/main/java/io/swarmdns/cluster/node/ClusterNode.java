@@ -18,12 +18,12 @@ import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.cluster.audit.AuditLogger;
 import io.swarmdns.cluster.clock.ClockMonitor;
-import io.swarmdns.cluster.recovery.DuplicateNodeGuard;
+import io.swarmdns.cluster.recovery.DuplicateNodeMonitor;
 import io.swarmdns.cluster.recovery.RecoveryMonitor;
 import io.swarmdns.cluster.recovery.RecoveryService;
 import io.swarmdns.cluster.relay.RelayEndpoints;
 import io.swarmdns.cluster.relay.RouteMonitor;
-import io.swarmdns.cluster.relay.WitnessRelayGuard;
+import io.swarmdns.cluster.relay.WitnessRelayFilter;
 import io.swarmdns.cluster.replica.GroupReplica;
 import io.swarmdns.cluster.replica.HolderChannels;
 import io.swarmdns.cluster.replica.LeaderContact;
@@ -115,7 +115,7 @@ public final class ClusterNode implements AutoCloseable {
   private final PeerChannels channels;
   private final EnrolledKeys keys;
   private final RemovalHandler removal;
-  private final DuplicateNodeGuard duplicates;
+  private final DuplicateNodeMonitor duplicates;
   private final RecoveryMonitor recovery;
   private final Runnable evict;
   private int idleTicks;
@@ -195,7 +195,7 @@ public final class ClusterNode implements AutoCloseable {
         new RemovalHandler(
             files, recoveries, trust, seeds, poller, this::settings, clock, workers, evict);
     duplicates =
-        new DuplicateNodeGuard(
+        new DuplicateNodeMonitor(
             files, trust, new HostPort(options.host(), options.peerPort()), seeds, poller, random);
     if (!options.isStandalone()) {
       duplicates.checkAtStart();
@@ -381,7 +381,7 @@ public final class ClusterNode implements AutoCloseable {
         PeerGroupDispatcher.service(number -> groups.get(number).flatMap(LocalGroup::service)));
     services.add(new IssuingKeyService(trust, this::settings).bindService());
     services.add(new RecoveryService(groups, duplicates, workers).bindService());
-    var guard = new WitnessRelayGuard(this::settings);
+    var guard = new WitnessRelayFilter(this::settings);
     relay
         .endpoints()
         .ifPresent(it -> services.add(ServerInterceptors.intercept(it.service(), guard)));

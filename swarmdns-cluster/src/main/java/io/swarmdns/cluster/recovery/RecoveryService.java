@@ -28,10 +28,10 @@ import java.util.concurrent.Executor;
 /// Serves the calls with which other nodes detect cloned and rolled-back disks. Thread-safe.
 public final class RecoveryService extends RecoveryGrpc.RecoveryImplBase {
   private final LocalGroups groups;
-  private final DuplicateNodeGuard guard;
+  private final DuplicateNodeMonitor guard;
   private final Executor workers;
 
-  public RecoveryService(LocalGroups groups, DuplicateNodeGuard guard, Executor workers) {
+  public RecoveryService(LocalGroups groups, DuplicateNodeMonitor guard, Executor workers) {
     this.groups = groups;
     this.guard = guard;
     this.workers = workers;

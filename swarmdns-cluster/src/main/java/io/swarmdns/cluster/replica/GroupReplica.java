@@ -12,7 +12,7 @@ import io.swarmdns.authority.leader.Uploader;
 import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.memory.MemoryAdmission;
-import io.swarmdns.authority.memory.MemoryGuard;
+import io.swarmdns.authority.memory.MemoryMonitor;
 import io.swarmdns.authority.placement.GroupRoster;
 import io.swarmdns.authority.placement.MembershipReconciler;
 import io.swarmdns.authority.placement.PeerIds;
@@ -222,7 +222,7 @@ public final class GroupReplica implements AutoCloseable {
             shared.random()::nextLong,
             () -> settings.get().featureLevel());
     var progress = new ProgressExchange(shared.name(), log, state, board, stubs);
-    var memory = new MemoryAdmission(MemoryGuard.INSTANCE, progress::memoryReports);
+    var memory = new MemoryAdmission(MemoryMonitor.INSTANCE, progress::memoryReports);
     var uploader = new Uploader(editor, parser, state, store.hasher(), shared.workers(), memory);
     var service =
         new PeerService(editor, uploader, log, progress, settings, authority, senderExecutor);

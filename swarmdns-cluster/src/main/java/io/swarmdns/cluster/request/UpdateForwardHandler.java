@@ -38,7 +38,8 @@ public final class UpdateForwardHandler {
   private final UpdateHandler local;
   private final DnsClient dnsClient;
   private final RequestMetrics metrics;
-  private final ForwardingLoopGuard loopGuard = new ForwardingLoopGuard(Duration.ofSeconds(1));
+  private final ForwardingLoopDetector loopGuard =
+      new ForwardingLoopDetector(Duration.ofSeconds(1));
 
   /// @param settings supplies the cluster's settings
   /// @param local checks the UPDATE against the ACL

@@ -173,7 +173,7 @@ class UpdateForwardHandlerTest {
 
   @Test
   void anEqualMessageFromAnotherClientIsNotALoop() throws Exception {
-    var guard = new ForwardingLoopGuard(Duration.ofDays(1));
+    var guard = new ForwardingLoopDetector(Duration.ofDays(1));
     byte[] message = update.toWire();
     assertTrue(guard.tryEnter(message));
     var second = new FutureTask<>(() -> guard.tryEnter(message));

@@ -1,6 +1,6 @@
 package io.swarmdns.server.daemon;
 
-import io.swarmdns.authority.memory.MemoryGuard;
+import io.swarmdns.authority.memory.MemoryMonitor;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.xfrin.RefreshScheduler;
 import io.swarmdns.authority.xfrin.UnconfirmedZone;
@@ -175,7 +175,7 @@ final class HealthMonitor implements AutoCloseable {
 
   /// Keeps a warning for some time, because the usage fluctuates around the threshold.
   private Optional<NodeWarning> memoryWarning() {
-    var current = MemoryGuard.INSTANCE.report().flatMap(NodeWarnings::ofMemory);
+    var current = MemoryMonitor.INSTANCE.report().flatMap(NodeWarnings::ofMemory);
     if (current.isPresent()
         || System.nanoTime() - memoryWarningNanos > MEMORY_WARNING_HOLD.toNanos()) {
       memoryWarning = current;
@@ -205,7 +205,7 @@ final class HealthMonitor implements AutoCloseable {
         expiries,
         unconfirmed.size(),
         NodeWarnings.diskWarningBytes(context.diskReserveBytes()),
-        MemoryGuard.INSTANCE.report().map(NodeWarnings::memorySpareRatio),
+        MemoryMonitor.INSTANCE.report().map(NodeWarnings::memorySpareRatio),
         view().map(ClusterHealth::stalledEditors).orElse(0),
         view().flatMap(ClusterHealth::snapshot));
   }

@@ -1,7 +1,7 @@
 package io.swarmdns.server.daemon;
 
-import io.swarmdns.authority.memory.MemoryGuard;
 import io.swarmdns.authority.memory.MemoryLimitException;
+import io.swarmdns.authority.memory.MemoryMonitor;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -55,7 +55,7 @@ final class ZoneCompactor implements AutoCloseable {
 
   /// Starts monitoring the zones of a store, to compact them when needed.
   void watch(ZoneStore store) {
-    MemoryGuard.INSTANCE.watch(store);
+    MemoryMonitor.INSTANCE.watch(store);
     store.addListener((zone, _, after) -> onChange(store, zone, after));
   }
 
@@ -82,7 +82,7 @@ final class ZoneCompactor implements AutoCloseable {
     var zone = compaction.zone();
     long begun = System.nanoTime();
     try {
-      MemoryGuard.INSTANCE.compact(compaction.store(), zone);
+      MemoryMonitor.INSTANCE.compact(compaction.store(), zone);
       LOG.debug("compacted zone {} in {} ms", zone, (System.nanoTime() - begun) / 1_000_000);
     } catch (MemoryLimitException _) {
       // The text has no figures, so that repetitions are suppressed.

@@ -8,7 +8,7 @@ import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.submit.ImportTracker;
 import io.swarmdns.authority.submit.Refusals;
 import io.swarmdns.authority.submit.SettingsWriter;
-import io.swarmdns.authority.submit.ZoneFileGuard;
+import io.swarmdns.authority.submit.ZoneFileRules;
 import io.swarmdns.authority.submit.ZoneImport;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.ImportHeader;
@@ -181,7 +181,7 @@ public final class FollowedDirectory {
       var obstacle =
           !creates && marks.isNew(context.state().settings(), file.zone())
               ? Optional.of(notCreated(file.zone()))
-              : ZoneFileGuard.rejection(context.state(), file.zone(), context.node());
+              : ZoneFileRules.rejection(context.state(), file.zone(), context.node());
       if (obstacle.isEmpty()) {
         marked.add(file);
       } else {

@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.backup.drill;
 
-import io.swarmdns.authority.memory.MemoryGuard;
 import io.swarmdns.authority.memory.MemoryLimitException;
+import io.swarmdns.authority.memory.MemoryMonitor;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.proto.DrillOrder;
 import io.swarmdns.proto.DrillStep;
@@ -47,7 +47,7 @@ public final class DrillProcess implements BackupDrill.Restorer {
     try {
       // The process builds its own copy of the zones.
       long bytes = PROCESS_BYTES + Region.bytesInUse();
-      var guard = MemoryGuard.INSTANCE;
+      var guard = MemoryMonitor.INSTANCE;
       guard.report().ifPresent(memory -> guard.require(bytes + memory.getCompactionBytes()));
     } catch (MemoryLimitException e) {
       throw new IOException(e.getMessage(), e);

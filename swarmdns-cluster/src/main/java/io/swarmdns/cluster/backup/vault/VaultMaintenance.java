@@ -55,7 +55,7 @@ public final class VaultMaintenance {
   private long prunedSeconds;
   private long externalPrunedSeconds;
 
-  private volatile VaultHealth health = VaultHealth.UNKNOWN;
+  private volatile VaultMaintenanceResult health = VaultMaintenanceResult.UNKNOWN;
 
   /// @param retention how long this node keeps backups
   /// @param scrubEvery the interval at which all objects are read and verified
@@ -115,7 +115,7 @@ public final class VaultMaintenance {
   }
 
   /// Returns the result of the last maintenance run.
-  public VaultHealth health() {
+  public VaultMaintenanceResult health() {
     return health;
   }
 
@@ -226,6 +226,6 @@ public final class VaultMaintenance {
           "cannot repair backups: these objects are missing from all reachable vaults: {}",
           missing);
     }
-    health = new VaultHealth(Scrub.last(vault), missing.size());
+    health = new VaultMaintenanceResult(Scrub.last(vault), missing.size());
   }
 }

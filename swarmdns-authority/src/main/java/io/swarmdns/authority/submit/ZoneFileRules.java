@@ -9,8 +9,8 @@ import java.util.Optional;
 /// Enforces the rules for zones that follow a zone file, which means that their data is loaded from
 /// that file. Such a zone can be changed only through its file, and a zone file cannot change any
 /// other zone.
-public final class ZoneFileGuard {
-  private ZoneFileGuard() {}
+public final class ZoneFileRules {
+  private ZoneFileRules() {}
 
   /// Returns a rejection if the zone does not accept an edit from the given source.
   ///

@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 /// Measures how much of this node's memory limit is available, and stops local work that would
 /// exceed the limit. The kernel kills a process at the limit instead of failing an allocation.
 /// [MemoryAdmission] protects the other nodes. Thread-safe.
-public final class MemoryGuard {
-  private static final Logger LOG = LoggerFactory.getLogger(MemoryGuard.class);
+public final class MemoryMonitor {
+  private static final Logger LOG = LoggerFactory.getLogger(MemoryMonitor.class);
 
   /// Building a zone takes this multiple of its size: the collected records and the image.
   static final int BUILD_FACTOR = 2;
@@ -38,8 +38,8 @@ public final class MemoryGuard {
 
   /// The guard for this process. The launcher finds the control group with the lowest limit,
   /// because the heap size also depends on that limit.
-  public static final MemoryGuard INSTANCE =
-      new MemoryGuard(
+  public static final MemoryMonitor INSTANCE =
+      new MemoryMonitor(
           Optional.ofNullable(System.getProperty("swarmdns.cgroup")).map(Path::of),
           () -> Runtime.getRuntime().maxMemory() - Runtime.getRuntime().totalMemory(),
           System::nanoTime);
@@ -59,7 +59,7 @@ public final class MemoryGuard {
   private long measuredRegionBytes;
 
   /// @param heapGrowthBytes supplies the amount by which the Java heap can still grow
-  MemoryGuard(Optional<Path> cgroup, LongSupplier heapGrowthBytes, LongSupplier nanos) {
+  MemoryMonitor(Optional<Path> cgroup, LongSupplier heapGrowthBytes, LongSupplier nanos) {
     this.cgroup = cgroup;
     this.heapGrowthBytes = heapGrowthBytes;
     this.nanos = nanos;

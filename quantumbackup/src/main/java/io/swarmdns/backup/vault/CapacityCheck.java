@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Enforces a vault's limits on its total size and on free disk space. Thread-safe; a thread never
 /// waits while another thread sums the object sizes.
-final class CapacityGuard {
+final class CapacityCheck {
   /// How long the total size is updated incrementally before it is recomputed. Recomputing is
   /// necessary because other processes may also write to the directory.
   private static final long SUM_NANOS_MAX = TimeUnit.MINUTES.toNanos(10);
@@ -25,7 +25,7 @@ final class CapacityGuard {
   ///   that time. Adding the current value of that difference gives the vault's current size
   private record Sum(long nanos, long bytes) {}
 
-  CapacityGuard(DirectoryVault vault, Room limits) {
+  CapacityCheck(DirectoryVault vault, Room limits) {
     this.vault = vault;
     this.limits = limits;
   }

@@ -22,7 +22,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class WitnessRelayGuardTest {
+final class WitnessRelayFilterTest {
   private static final String ID = "0".repeat(32);
 
   private final List<String> events = new ArrayList<>();
@@ -34,7 +34,7 @@ final class WitnessRelayGuardTest {
         Setting.newBuilder()
             .setKey(Settings.key(Kind.NODE, "n2"))
             .setNode(EnrolledNode.newBuilder().setRole(role));
-    var guard = new WitnessRelayGuard(() -> Settings.of(List.of(node.build())));
+    var guard = new WitnessRelayFilter(() -> Settings.of(List.of(node.build())));
     var caller =
         new Caller.Certified(new CertifiedSubject(ID, CertifiedSubject.Kind.NODE, "n2", ID));
 

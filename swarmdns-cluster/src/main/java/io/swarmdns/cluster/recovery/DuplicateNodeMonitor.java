@@ -40,8 +40,8 @@ import org.slf4j.LoggerFactory;
 /// The check runs before the logs are opened if the node's address has changed or does not belong
 /// to this machine, and again every few seconds while the node has no leader. Until a duplicate
 /// process detects the original and stops, the peers' gossip ignores the duplicate. Thread-safe.
-public final class DuplicateNodeGuard {
-  private static final Logger LOG = LoggerFactory.getLogger(DuplicateNodeGuard.class);
+public final class DuplicateNodeMonitor {
+  private static final Logger LOG = LoggerFactory.getLogger(DuplicateNodeMonitor.class);
 
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
 
@@ -75,7 +75,7 @@ public final class DuplicateNodeGuard {
 
   /// @param address this node's advertised host and peer port
   /// @param seeds the hosts and peer ports of other nodes
-  public DuplicateNodeGuard(
+  public DuplicateNodeMonitor(
       ClusterFiles files,
       ClusterTrust trust,
       HostPort address,

@@ -7,6 +7,6 @@ import java.time.Instant;
 /// @param scrubbed the time at which all objects were last verified, or [Instant#EPOCH] if they
 ///   never were
 /// @param missing the number of objects that the vault's backups need but that no node has
-public record VaultHealth(Instant scrubbed, int missing) {
-  static final VaultHealth UNKNOWN = new VaultHealth(Instant.EPOCH, 0);
+public record VaultMaintenanceResult(Instant scrubbed, int missing) {
+  static final VaultMaintenanceResult UNKNOWN = new VaultMaintenanceResult(Instant.EPOCH, 0);
 }

@@ -12,14 +12,14 @@ import io.swarmdns.proto.ZoneText;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-final class HeapGuardTest {
+final class HeapCheckTest {
   private double used = 0.95;
   private double alive = 0.9;
   private long nanos;
   private int collections;
   private Optional<String> fullVoter = Optional.empty();
-  private final HeapGuard guard =
-      new HeapGuard(
+  private final HeapCheck guard =
+      new HeapCheck(
           () -> used,
           () -> {
             used = alive;
@@ -45,7 +45,7 @@ final class HeapGuardTest {
     assertTrue(
         accepts(creation, false), "the heap usage may be garbage that has not been collected yet");
 
-    nanos += HeapGuard.GC_DELAY_NANOS;
+    nanos += HeapCheck.GC_DELAY_NANOS;
     assertFalse(accepts(creation, false));
     assertFalse(accepts(change, true));
     assertTrue(accepts(change, false));
@@ -53,7 +53,7 @@ final class HeapGuardTest {
     assertEquals(1, collections);
 
     alive = 0.5;
-    nanos += HeapGuard.MEASURE_NANOS;
+    nanos += HeapCheck.MEASURE_NANOS;
     assertTrue(accepts(creation, true));
   }
 
@@ -69,7 +69,7 @@ final class HeapGuardTest {
   void aFullFollowerDoesNotCollectRepeatedly() {
     assertFalse(guard.isFull());
     for (int i = 0; i < 20; i++) {
-      nanos += HeapGuard.MEASURE_NANOS;
+      nanos += HeapCheck.MEASURE_NANOS;
       assertTrue(guard.isFull());
     }
     used = 0.7;

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 /// A signed message cannot be marked with a hop count, so a loop is recognized by the content. An
 /// equal message may also come from another client, and therefore waits for the first message. In a
 /// loop, the first message cannot finish, and the wait times out.
-final class ForwardingLoopGuard {
+final class ForwardingLoopDetector {
   /// The message ID is not compared, because BIND replaces it when forwarding.
   private static final int ID_BYTES = 2;
 
@@ -21,7 +21,7 @@ final class ForwardingLoopGuard {
   /// For each message that is being forwarded: whether forwarding finished within the timeout.
   private final Map<ByteString, CompletableFuture<Boolean>> inProgress = new ConcurrentHashMap<>();
 
-  ForwardingLoopGuard(Duration timeout) {
+  ForwardingLoopDetector(Duration timeout) {
     this.timeout = timeout;
   }
 

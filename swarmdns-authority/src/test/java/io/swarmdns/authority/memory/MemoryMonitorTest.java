@@ -15,12 +15,12 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class MemoryGuardTest {
+final class MemoryMonitorTest {
   @TempDir Path cgroup;
   private long nanos;
 
-  private MemoryGuard guard() {
-    return new MemoryGuard(Optional.of(cgroup), () -> 100L << 20, () -> nanos);
+  private MemoryMonitor guard() {
+    return new MemoryMonitor(Optional.of(cgroup), () -> 100L << 20, () -> nanos);
   }
 
   private void version2(String max, long anonMib) throws IOException {
@@ -58,10 +58,10 @@ final class MemoryGuardTest {
   void aBuildIsAbortedUntilMemoryIsFreed() throws IOException {
     var guard = guard();
     version2("1048576000", 788);
-    assertThrows(MemoryLimitException.class, () -> guard.build(MemoryGuardTest::buildZone));
+    assertThrows(MemoryLimitException.class, () -> guard.build(MemoryMonitorTest::buildZone));
     guard.require(2 << 20); // The aborted build has returned its reservation.
     version2("1048576000", 700);
-    assertEquals(40_000, guard.build(MemoryGuardTest::buildZone));
+    assertEquals(40_000, guard.build(MemoryMonitorTest::buildZone));
   }
 
   private static int buildZone() {

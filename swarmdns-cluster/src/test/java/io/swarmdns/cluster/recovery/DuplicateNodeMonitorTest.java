@@ -30,10 +30,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
-class DuplicateNodeGuardTest {
+class DuplicateNodeMonitorTest {
   private final List<ServerSocketChannel> peers = new ArrayList<>();
   private final List<Runnable> checks = new ArrayList<>();
-  private DuplicateNodeGuard guard;
+  private DuplicateNodeMonitor guard;
 
   @BeforeEach
   void createGuardWithSilentPeers(@TempDir Path directory) throws Exception {
@@ -50,7 +50,7 @@ class DuplicateNodeGuardTest {
       seeds.add(new HostPort(loopback.getHostAddress(), peer.socket().getLocalPort()));
     }
     guard =
-        new DuplicateNodeGuard(
+        new DuplicateNodeMonitor(
             files,
             trust,
             seeds.getFirst(),

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 
 /// Rejects queries that a witness relays. A witness answers no queries, and anyone with its
 /// certificate could otherwise claim a client's address and read that client's private zones.
-public record WitnessRelayGuard(Supplier<Settings> settings) implements ServerInterceptor {
+public record WitnessRelayFilter(Supplier<Settings> settings) implements ServerInterceptor {
   @Override
   public <Q, R> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {

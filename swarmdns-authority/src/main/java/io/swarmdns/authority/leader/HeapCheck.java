@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /// Rejects new zones and bulk edits when the Java heap of a voter is nearly full. All voters keep
 /// the same data for each zone, so without this check they would all run out of memory at the same
 /// time, and again after every restart. Thread-safe.
-final class HeapGuard {
+final class HeapCheck {
   /// The fraction of the heap in use at which the guard forces a full garbage collection. At this
   /// level the JVM is about to run one anyway.
   private static final double GC_THRESHOLD = 0.88;
@@ -40,9 +40,9 @@ final class HeapGuard {
   static final long IDLE_MEASURE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
   /// The guard for this process, shared by all placement groups.
-  static final HeapGuard INSTANCE = new HeapGuard(oldGenUsage(), System::gc, System::nanoTime);
+  static final HeapCheck INSTANCE = new HeapCheck(oldGenUsage(), System::gc, System::nanoTime);
 
-  private static final Logger LOG = LoggerFactory.getLogger(HeapGuard.class);
+  private static final Logger LOG = LoggerFactory.getLogger(HeapCheck.class);
 
   private final DoubleSupplier used;
   private final Runnable collector;
@@ -52,7 +52,7 @@ final class HeapGuard {
   private boolean aboveThreshold;
   private boolean full;
 
-  HeapGuard(DoubleSupplier used, Runnable collector, LongSupplier nanos) {
+  HeapCheck(DoubleSupplier used, Runnable collector, LongSupplier nanos) {
     this.used = used;
     this.collector = collector;
     this.nanos = nanos;
