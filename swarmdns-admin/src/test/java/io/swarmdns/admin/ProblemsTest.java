@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.cluster.node.ClusterHealth;
 import io.swarmdns.cluster.status.GossipedWarnings;
-import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.peer.identity.ClockSkew;
 import io.swarmdns.proto.AppliedReport;
 import io.swarmdns.proto.ClusterProblem;
@@ -118,8 +118,7 @@ class ProblemsTest {
   @Test
   void warningsThatDoNotFitIntoGossipAreNotLostSilently() {
     var many =
-        Collections.nCopies(
-            100, new NodeWarning(ProblemKind.TASK_FAILING, "a failure").toMessage(1));
+        Collections.nCopies(100, new Problem(ProblemKind.TASK_FAILING, "a failure").toMessage(1));
     gossip(
         "n2",
         metadata ->

@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.clock;
 
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
-import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.peer.identity.ClockSkew;
 import io.swarmdns.system.NodeClock;
 import io.swarmdns.system.SharedTimer;
@@ -193,10 +193,10 @@ public final class ClockMonitor implements NodeClock, AutoCloseable {
     };
   }
 
-  public Optional<NodeWarning> warning() {
+  public Optional<Problem> warning() {
     return isInDoubt()
         ? Optional.of(
-            new NodeWarning(
+            new Problem(
                 ProblemKind.CLOCK_DOUBT,
                 "the clock is in doubt after a step, a downtime or a disagreement, so key rollovers and automatic deletion are paused"))
         : Optional.empty();

@@ -1,6 +1,7 @@
 package io.swarmdns.cluster.health;
 
 import com.google.protobuf.TextFormat;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.settings.DrainSettings;
 import io.swarmdns.authority.settings.Settings;
@@ -8,7 +9,6 @@ import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSamples;
 import io.swarmdns.cluster.status.MetricSource;
-import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.peer.identity.PrivateFiles;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.TargetDrain;
@@ -126,13 +126,13 @@ public final class NodeDrains implements MetricSource {
   }
 
   /// Other nodes learn of this node's own drains only through these warnings.
-  public List<NodeWarning> warnings() {
+  public List<Problem> warnings() {
     var own = local.stream().filter(drain -> !drain.getLifted()).toList();
     var ofOwn =
         own.stream()
             .limit(1)
             .map(first ->
-                new NodeWarning(
+                new Problem(
                     ProblemKind.NODE_DRAINS,
                     DrainSettings.describe(first)
                         + own.stream()
@@ -144,7 +144,7 @@ public final class NodeDrains implements MetricSource {
         lifted().stream()
             .limit(1)
             .map(first ->
-                new NodeWarning(
+                new Problem(
                     ProblemKind.LIFTED_DRAINS,
                     "this node ignores the cluster's drain of " + DrainSettings.subject(first),
                     "Repeat the drain, or end it everywhere with: "

@@ -2,11 +2,11 @@ package io.swarmdns.cluster.health;
 
 import io.swarmdns.authority.health.CheckStatus;
 import io.swarmdns.authority.health.Verdict;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSamples;
 import io.swarmdns.cluster.status.MetricSource;
-import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.zone.steer.HealthCheck;
 import io.swarmdns.zone.steer.Pool;
 import io.swarmdns.zone.steer.Target;
@@ -128,11 +128,11 @@ public final class PoolReport implements MetricSource {
         .map(it -> it.describe() + " has been down " + it.status().sinceAndError());
   }
 
-  public List<NodeWarning> warnings() {
-    var warnings = new ArrayList<NodeWarning>();
+  public List<Problem> warnings() {
+    var warnings = new ArrayList<Problem>();
     if (!poolsDown.isEmpty()) {
       warnings.add(
-          new NodeWarning(
+          new Problem(
                   ProblemKind.POOLS_DOWN,
                   "all targets are down in pool "
                       + poolsDown.getFirst()
@@ -143,7 +143,7 @@ public final class PoolReport implements MetricSource {
     if (!stale.isEmpty()) {
       var first = stale.getFirst();
       warnings.add(
-          new NodeWarning(
+          new Problem(
               ProblemKind.CHECKS_STALE,
               "no health check result for "
                   + first.describe()

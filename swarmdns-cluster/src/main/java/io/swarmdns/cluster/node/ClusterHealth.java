@@ -3,6 +3,7 @@ package io.swarmdns.cluster.node;
 import io.swarmdns.authority.edit.StallDetector;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.PeerIds;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.ChangeSources;
@@ -10,7 +11,6 @@ import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.cluster.clock.ClockSkewMonitor;
 import io.swarmdns.cluster.status.ClusterSummary;
 import io.swarmdns.cluster.status.HealthSnapshot;
-import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.proto.HistoryRecord.Source;
 import io.swarmdns.raft.log.WriteDelay;
 import io.swarmdns.zone.name.ZoneId;
@@ -69,8 +69,8 @@ public record ClusterHealth(ClusterContext context, ClockSkewMonitor clocks) {
   }
 
   /// Returns the reasons why changes of a group are delayed on this node.
-  public static List<NodeWarning> delays(GroupContext group) {
-    var warnings = new ArrayList<NodeWarning>();
+  public static List<Problem> delays(GroupContext group) {
+    var warnings = new ArrayList<Problem>();
     var subject = "group " + group.number();
     group.log().writeDelays().stream().sorted().forEach(delay -> warnings.add(warning(delay)));
     if (group.editorStalled().getAsBoolean()) {
@@ -78,25 +78,24 @@ public record ClusterHealth(ClusterContext context, ClockSkewMonitor clocks) {
           "the editor of placement %s has made no progress for more than %d s"
               .formatted(subject, StallDetector.STALL_AFTER.toSeconds());
       warnings.add(
-          new NodeWarning(ProblemKind.EDITOR_STALLED, text)
+          new Problem(ProblemKind.EDITOR_STALLED, text)
               .about(subject)
               .withReleasedCode("editor " + group.number()));
     }
     if (group.cannotForward().getAsBoolean()) {
       var leader = group.reachableLeader().map(name -> " (" + name + ")").orElse("");
       warnings.add(
-          new NodeWarning(
+          new Problem(
               ProblemKind.LEADER_LINK,
               "changes cannot be forwarded to the leader" + leader + " of placement " + subject));
     }
     return warnings;
   }
 
-  private static NodeWarning warning(WriteDelay delay) {
+  private static Problem warning(WriteDelay delay) {
     return switch (delay) {
-      case SLOW_DISK -> new NodeWarning(ProblemKind.SLOW_DISK, "the disk hangs or is very slow");
-      case NO_COMMITS ->
-          new NodeWarning(ProblemKind.NO_COMMITS, "the leader cannot commit changes");
+      case SLOW_DISK -> new Problem(ProblemKind.SLOW_DISK, "the disk hangs or is very slow");
+      case NO_COMMITS -> new Problem(ProblemKind.NO_COMMITS, "the leader cannot commit changes");
     };
   }
 

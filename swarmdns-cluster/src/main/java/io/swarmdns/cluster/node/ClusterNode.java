@@ -10,6 +10,7 @@ import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.leader.PeerGroupDispatcher;
 import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.placement.PeerIds;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.settings.ServedZoneUpdater;
 import io.swarmdns.authority.settings.Settings;
@@ -33,7 +34,6 @@ import io.swarmdns.cluster.replica.LostChangesReport;
 import io.swarmdns.cluster.replica.Peers;
 import io.swarmdns.cluster.status.ClusterSummary;
 import io.swarmdns.cluster.status.NodeState;
-import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.cluster.storage.ClusterOptions;
 import io.swarmdns.cluster.storage.LogLocation;
@@ -472,12 +472,12 @@ public final class ClusterNode implements AutoCloseable {
     return signing.isHsmAvailable();
   }
 
-  public Optional<NodeWarning> hsmWarning() {
+  public Optional<Problem> hsmWarning() {
     return signing
         .hsmMonitor()
         .failure()
         .filter(_ -> admission.role() == Role.PRIMARY)
-        .map(reason -> new NodeWarning(ProblemKind.HSM, HsmMonitor.describe(name, reason)));
+        .map(reason -> new Problem(ProblemKind.HSM, HsmMonitor.describe(name, reason)));
   }
 
   /// See [LocalGroups#failures].
@@ -511,7 +511,7 @@ public final class ClusterNode implements AutoCloseable {
   }
 
   /// Returns the warnings about a second cluster that a recovery has created.
-  public List<NodeWarning> secondCluster() {
+  public List<Problem> secondCluster() {
     return recovery.warnings();
   }
 

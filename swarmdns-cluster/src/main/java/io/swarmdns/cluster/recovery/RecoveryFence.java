@@ -1,12 +1,12 @@
 package io.swarmdns.cluster.recovery;
 
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.cluster.recovery.RecoveryDecision.Action;
 import io.swarmdns.cluster.recovery.RecoveryDecision.Situation;
 import io.swarmdns.cluster.replica.GroupReplica;
 import io.swarmdns.cluster.replica.LocalGroup;
 import io.swarmdns.cluster.replica.LocalGroups;
-import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.cluster.storage.RecoveryFile;
 import io.swarmdns.peer.identity.CertifiedKey;
 import io.swarmdns.proto.BranchPoint;
@@ -130,12 +130,12 @@ final class RecoveryFence {
   }
 
   /// Returns the warning of a fenced node.
-  Optional<NodeWarning> warning() {
+  Optional<Problem> warning() {
     return Optional.of(file.state())
         .filter(RecoveryState::hasFence)
         .map(RecoveryState::getFence)
         .map(fence ->
-            new NodeWarning(
+            new Problem(
                 ProblemKind.FENCED,
                 "this node is fenced, because a second cluster was "
                     + describe(fence.getRecovery())
@@ -144,12 +144,12 @@ final class RecoveryFence {
   }
 
   /// Returns the warning about a node of the other side.
-  NodeWarning warning(CertifiedKey peer, RecoveryStanding theirs) {
+  Problem warning(CertifiedKey peer, RecoveryStanding theirs) {
     var node = peer.subject().name();
     var recoveries = theirs.getRecoveriesList();
     var subject = node + " runs in a second cluster, which ";
     if (Collections.indexOfSubList(file.state().getRecoveriesList(), recoveries) == 0) {
-      return new NodeWarning(
+      return new Problem(
               ProblemKind.SECOND_CLUSTER,
               subject + "was left behind when this cluster was " + describe(file.last()),
               theirs.getFenced()
@@ -160,7 +160,7 @@ final class RecoveryFence {
           .withReleasedCode(node + " left behind, fenced: " + theirs.getFenced());
     }
     boolean canRejoin = !context.trust().isRevoked(peer) && decision().canRejoin(theirs);
-    return new NodeWarning(
+    return new Problem(
             ProblemKind.SECOND_CLUSTER,
             subject + "was " + describe(recoveries.getLast()),
             "Both clusters may accept changes, so choose one and stop the other. "

@@ -1,10 +1,10 @@
 package io.swarmdns.cluster.recovery;
 
 import io.swarmdns.authority.placement.PeerIds;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.cluster.replica.GroupReplica;
 import io.swarmdns.cluster.replica.LocalGroup;
 import io.swarmdns.cluster.replica.LocalGroups;
-import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.cluster.storage.RecoveryFile;
 import io.swarmdns.gossip.membership.Member;
 import io.swarmdns.gossip.membership.SwimMembership;
@@ -197,7 +197,7 @@ public final class RecoveryMonitor {
   }
 
   /// Returns the warnings about a second cluster.
-  public List<NodeWarning> warnings() {
+  public List<Problem> warnings() {
     return fence
         .warning()
         .map(List::of)

@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.relay;
 
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
-import io.swarmdns.cluster.status.NodeWarning;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +42,7 @@ public final class RouteMonitor {
   private final LongSupplier nanoTime;
   private final Map<String, Long> unlinkedSince = new TreeMap<>();
   private final Map<Integer, Long> missingSince = new TreeMap<>();
-  private volatile List<NodeWarning> warnings = List.of();
+  private volatile List<Problem> warnings = List.of();
   private volatile Coverage coverage = Coverage.ALL_ZONES;
 
   public RouteMonitor(LongSupplier nanoTime) {
@@ -52,16 +52,16 @@ public final class RouteMonitor {
   public void update(Observation now) {
     var groups = lasting(now.missingGroups(), missingSince, GROUP_DELAY);
     var peers = lasting(now.unlinkedPeers(), unlinkedSince, PEER_DELAY);
-    var found = new ArrayList<NodeWarning>();
+    var found = new ArrayList<Problem>();
     if (!groups.isEmpty()) {
       found.add(
-          new NodeWarning(
+          new Problem(
               ProblemKind.NO_HOLDER,
               "queries get SERVFAIL, because no holder of these placement groups is reachable: "
                   + groups));
     }
     if (!peers.isEmpty()) {
-      found.add(new NodeWarning(ProblemKind.BROKEN_ROUTE, "queries cannot be relayed to " + peers));
+      found.add(new Problem(ProblemKind.BROKEN_ROUTE, "queries cannot be relayed to " + peers));
     }
     warnings = List.copyOf(found);
     coverage = groups.isEmpty() ? Coverage.ALL_ZONES : now.coverage();
@@ -78,7 +78,7 @@ public final class RouteMonitor {
         .collect(Collectors.joining(", "));
   }
 
-  public List<NodeWarning> warnings() {
+  public List<Problem> warnings() {
     return warnings;
   }
 

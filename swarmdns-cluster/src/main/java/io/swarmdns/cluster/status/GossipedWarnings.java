@@ -1,5 +1,6 @@
 package io.swarmdns.cluster.status;
 
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.proto.NodeMetadata;
@@ -12,8 +13,8 @@ public final class GossipedWarnings {
   /// Below the size limit of the metadata, so that the other fields can still grow.
   private static final int METADATA_BYTES_MAX = 5 << 10;
 
-  private static final NodeWarning OMISSION =
-      new NodeWarning(ProblemKind.MORE_PROBLEMS, "further problems are not listed");
+  private static final Problem OMISSION =
+      new Problem(ProblemKind.MORE_PROBLEMS, "further problems are not listed");
 
   private GossipedWarnings() {}
 

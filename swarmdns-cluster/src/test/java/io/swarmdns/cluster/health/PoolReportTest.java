@@ -7,9 +7,9 @@ import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.swarmdns.authority.health.CheckStatus;
 import io.swarmdns.authority.health.CheckStatus.NodeResult;
 import io.swarmdns.authority.health.Verdict;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSamples;
-import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.zone.steer.HealthCheck;
 import io.swarmdns.zone.steer.Pool;
 import io.swarmdns.zone.steer.Target;
@@ -47,7 +47,7 @@ class PoolReportTest {
   }
 
   private List<String> warnings() {
-    return report().warnings().stream().map(NodeWarning::description).toList();
+    return report().warnings().stream().map(Problem::description).toList();
   }
 
   private List<Double> values(Metric metric) {

@@ -25,6 +25,7 @@ import io.swarmdns.authority.jobs.ZoneLocks;
 import io.swarmdns.authority.notify.InheritedSerialJob;
 import io.swarmdns.authority.notify.NotifyService;
 import io.swarmdns.authority.notify.SecondaryState;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.ptr.ForwardZoneService;
 import io.swarmdns.authority.ptr.PtrJob;
 import io.swarmdns.authority.settings.Settings;
@@ -48,7 +49,6 @@ import io.swarmdns.cluster.request.RequestForwarder;
 import io.swarmdns.cluster.request.TransferProxyService;
 import io.swarmdns.cluster.request.UpdateForwardHandler;
 import io.swarmdns.cluster.request.UpdateHandler;
-import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.server.metrics.SecondarySummary;
 import io.swarmdns.server.warning.NodeWarnings;
 import io.swarmdns.system.TaskFailure;
@@ -282,11 +282,11 @@ final class AuthorityServices {
     return aliases.map(AliasJob::failures).orElse(List.of());
   }
 
-  Optional<NodeWarning> steeringWarning() {
+  Optional<Problem> steeringWarning() {
     return steering.map(SteeringJob::problems).flatMap(NodeWarnings::ofSteering);
   }
 
-  List<NodeWarning> timedChangeWarnings() {
+  List<Problem> timedChangeWarnings() {
     return NodeWarnings.ofTimedChanges(
         timedChanges.map(TimedChangeJob::problems).orElse(List.of()));
   }

@@ -1,10 +1,10 @@
 package io.swarmdns.server.daemon;
 
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.OwnVault;
 import io.swarmdns.backup.vault.VaultPlace;
-import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.peer.identity.PrivateFiles;
 import io.swarmdns.server.config.Configuration;
 import java.io.IOException;
@@ -44,11 +44,10 @@ final class BootstrapFiles {
 
   /// Returns a warning while the root key that bootstrap has created is still on this node. Unlike
   /// the output of `swarmdnsd init`, the log line about the key is easy to miss.
-  Optional<NodeWarning> rootKeyWarning() {
+  Optional<Problem> rootKeyWarning() {
     return Files.exists(founded()) && Files.exists(rootKey())
         ? Optional.of(
-            new NodeWarning(
-                ProblemKind.ROOT_KEY, "the cluster's root key is still in " + rootKey()))
+            new Problem(ProblemKind.ROOT_KEY, "the cluster's root key is still in " + rootKey()))
         : Optional.empty();
   }
 

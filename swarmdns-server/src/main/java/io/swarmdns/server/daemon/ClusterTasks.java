@@ -7,6 +7,7 @@ import io.swarmdns.admin.rpc.LocalNodeInfo;
 import io.swarmdns.admin.rpc.SteeringState;
 import io.swarmdns.authority.alias.CheckedHosts;
 import io.swarmdns.authority.leader.NodePermissions;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.submit.ZoneImport;
 import io.swarmdns.authority.submit.ZoneNameRegistry;
 import io.swarmdns.backup.archive.SwarmPart;
@@ -35,7 +36,6 @@ import io.swarmdns.cluster.relay.RelayEndpoints;
 import io.swarmdns.cluster.stats.StatisticsPeers;
 import io.swarmdns.cluster.stats.StatisticsPeers.Departure;
 import io.swarmdns.cluster.status.BackupSummary;
-import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.proto.ClusterProblem;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -327,7 +327,7 @@ final class ClusterTasks {
     return servers;
   }
 
-  List<NodeWarning> vaultWarnings() {
+  List<Problem> vaultWarnings() {
     return vaults.map(VaultRegistry::warnings).orElse(List.of());
   }
 

@@ -1,6 +1,7 @@
 package io.swarmdns.server.daemon;
 
 import io.swarmdns.authority.memory.MemoryMonitor;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.xfrin.RefreshScheduler;
 import io.swarmdns.authority.xfrin.UnconfirmedZone;
@@ -9,7 +10,6 @@ import io.swarmdns.cluster.backup.keys.IssuerKeyReconciler;
 import io.swarmdns.cluster.node.ClusterHealth;
 import io.swarmdns.cluster.node.ClusterNode;
 import io.swarmdns.cluster.status.HealthSnapshot;
-import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.server.geo.GeoDatabase;
 import io.swarmdns.server.warning.CpuStarvation;
 import io.swarmdns.server.warning.NodeWarnings;
@@ -46,14 +46,14 @@ final class HealthMonitor implements AutoCloseable {
   private final SignatureMonitor signatures;
   private final PlaceholderMonitor placeholders;
   private final GeoDatabase geo;
-  private final Consumer<List<NodeWarning>> listener;
+  private final Consumer<List<Problem>> listener;
   private final CpuStarvation starvation = new CpuStarvation(System::nanoTime);
 
   // The following fields are used only by check(), which never runs concurrently.
   private final TrafficWarnings traffic;
   private final long[] heapBytes = new long[HEAP_SAMPLES];
   private int nextHeapSample;
-  private Optional<NodeWarning> memoryWarning = Optional.empty();
+  private Optional<Problem> memoryWarning = Optional.empty();
   private long memoryWarningNanos;
 
   HealthMonitor(
@@ -62,7 +62,7 @@ final class HealthMonitor implements AutoCloseable {
       SignatureMonitor signatures,
       PlaceholderMonitor placeholders,
       GeoDatabase geo,
-      Consumer<List<NodeWarning>> listener) {
+      Consumer<List<Problem>> listener) {
     this.listener = listener;
     this.geo = geo;
     this.placeholders = placeholders;
@@ -92,8 +92,8 @@ final class HealthMonitor implements AutoCloseable {
   }
 
   /// Returns the current warnings, the most urgent first.
-  private List<NodeWarning> warnings(Instant now) {
-    var all = new ArrayList<NodeWarning>();
+  private List<Problem> warnings(Instant now) {
+    var all = new ArrayList<Problem>();
     var tasks = mode.tasks();
     mode.cluster().map(ClusterNode::secondCluster).ifPresent(all::addAll);
     mode.cluster()
@@ -166,7 +166,7 @@ final class HealthMonitor implements AutoCloseable {
     return all;
   }
 
-  private Optional<NodeWarning> heapWarning() {
+  private Optional<Problem> heapWarning() {
     var jvm = Runtime.getRuntime();
     heapBytes[nextHeapSample] = jvm.totalMemory() - jvm.freeMemory();
     nextHeapSample = (nextHeapSample + 1) % HEAP_SAMPLES;
@@ -174,7 +174,7 @@ final class HealthMonitor implements AutoCloseable {
   }
 
   /// Keeps a warning for some time, because the usage fluctuates around the threshold.
-  private Optional<NodeWarning> memoryWarning() {
+  private Optional<Problem> memoryWarning() {
     var current = MemoryMonitor.INSTANCE.report().flatMap(NodeWarnings::ofMemory);
     if (current.isPresent()
         || System.nanoTime() - memoryWarningNanos > MEMORY_WARNING_HOLD.toNanos()) {

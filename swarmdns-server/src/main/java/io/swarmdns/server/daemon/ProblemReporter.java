@@ -1,9 +1,9 @@
 package io.swarmdns.server.daemon;
 
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemList;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.cluster.node.ClusterHealth;
-import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.proto.ClusterProblem;
 import io.swarmdns.proto.NodeTrouble;
 import io.swarmdns.server.log.ProblemAppender;
@@ -31,7 +31,7 @@ final class ProblemReporter implements AutoCloseable {
   private final RestartCheck restart;
   private final Thread thread = Thread.ofVirtual().name("problem-reporter").unstarted(this::run);
   private final WarningTracker tracker = new WarningTracker();
-  private volatile List<NodeWarning> health = List.of();
+  private volatile List<Problem> health = List.of();
   private volatile List<NodeTrouble> own = List.of();
 
   ProblemReporter(NodeContext context, NodeMode mode, ProblemAppender logged) {
@@ -65,7 +65,7 @@ final class ProblemReporter implements AutoCloseable {
   }
 
   /// Replaces the warnings of the [HealthMonitor].
-  void update(List<NodeWarning> warnings) {
+  void update(List<Problem> warnings) {
     health = warnings;
     publish();
   }
@@ -90,7 +90,7 @@ final class ProblemReporter implements AutoCloseable {
     var failures = new ArrayList<>(timer.failures());
     failures.addAll(context.queries().failures());
     mode.tasks().map(ClusterTasks::failures).ifPresent(failures::addAll);
-    failures.forEach(failure -> warnings.add(NodeWarning.of(failure)));
+    failures.forEach(failure -> warnings.add(Problem.of(failure)));
     own = tracker.update(warnings, Instant.now());
     cluster().ifPresent(running -> running.peers().publishWarnings(own));
   }

@@ -2,10 +2,10 @@ package io.swarmdns.server.daemon;
 
 import io.swarmdns.authority.dnssec.keys.ZoneKeySealer;
 import io.swarmdns.authority.dnssec.keys.ZoneKeys;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.node.ClusterContext;
-import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.cluster.storage.RecoveryFile;
 import io.swarmdns.peer.identity.Admission;
@@ -173,19 +173,19 @@ final class RestartCheck {
     }
   }
 
-  Optional<NodeWarning> warning() {
+  Optional<Problem> warning() {
     var sections = pendingSections;
     return monitor
         .failure()
         .map(failure ->
-            new NodeWarning(
+            new Problem(
                 ProblemKind.RESTART_UNSAFE,
                 "the node would not work after a restart: " + failure.cause()))
         .or(() ->
             sections.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                    new NodeWarning(
+                    new Problem(
                         ProblemKind.RESTART_PENDING,
                         "the changes in these configuration sections are not in effect: "
                             + String.join(", ", sections))));

@@ -1,6 +1,6 @@
 package io.swarmdns.server.daemon;
 
-import io.swarmdns.cluster.status.NodeWarning;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.server.status.ClusterReadiness;
 import io.swarmdns.server.status.NodeStatus;
 import io.swarmdns.server.warning.NodeWarnings;
@@ -51,7 +51,7 @@ final class ZoneLoadStatus {
         cluster);
   }
 
-  Optional<NodeWarning> warning() {
+  Optional<Problem> warning() {
     return NodeWarnings.ofFiles(failedCount, failed);
   }
 }

@@ -1,10 +1,10 @@
 package io.swarmdns.server.geo;
 
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSamples;
 import io.swarmdns.cluster.status.MetricSource;
-import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.TaskMonitor;
 import io.swarmdns.zone.steer.LocationTable;
@@ -112,18 +112,18 @@ public final class GeoDatabase implements MetricSource {
     return inUse.map(MmdbFile::description).orElse("");
   }
 
-  public Optional<NodeWarning> warning() {
+  public Optional<Problem> warning() {
     return failure
-        .map(text -> new NodeWarning(ProblemKind.GEO_FILE, text + "; " + consequence()))
+        .map(text -> new Problem(ProblemKind.GEO_FILE, text + "; " + consequence()))
         .or(this::missingDatabaseWarning);
   }
 
-  private Optional<NodeWarning> missingDatabaseWarning() {
+  private Optional<Problem> missingDatabaseWarning() {
     if (inUse.isPresent() || !isNeeded.getAsBoolean()) {
       return Optional.empty();
     }
     return Optional.of(
-        new NodeWarning(
+        new Problem(
             ProblemKind.GEO_MISSING,
             "a steered record has geographic rules, but the node has no geolocation database; "
                 + consequence()));

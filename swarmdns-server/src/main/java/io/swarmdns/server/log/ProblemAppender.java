@@ -7,8 +7,8 @@ import ch.qos.logback.classic.spi.ThrowableProxy;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.jobs.JobScheduler;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
-import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.raft.ratis.RatisLog;
 import io.swarmdns.system.ProblemMarkers;
 import io.swarmdns.system.TaskMonitor;
@@ -45,7 +45,7 @@ public final class ProblemAppender extends UnsynchronizedAppenderBase<ILoggingEv
 
   private final LongSupplier nanoTime;
 
-  private record Entry(NodeWarning warning, OptionalLong endNanos) {}
+  private record Entry(Problem warning, OptionalLong endNanos) {}
 
   public ProblemAppender(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
@@ -60,7 +60,7 @@ public final class ProblemAppender extends UnsynchronizedAppenderBase<ILoggingEv
       entries.put(
           logger + " until restart",
           new Entry(
-              new NodeWarning(ProblemKind.DEGRADED, event.getFormattedMessage()),
+              new Problem(ProblemKind.DEGRADED, event.getFormattedMessage()),
               OptionalLong.empty()));
     } else if (markers.contains(ProblemMarkers.RECURRING)) {
       var advice =
@@ -68,13 +68,11 @@ public final class ProblemAppender extends UnsynchronizedAppenderBase<ILoggingEv
               .formatted(REPORTED_FOR.toMinutes());
       entries.put(
           logger,
-          new Entry(
-              new NodeWarning(ProblemKind.DEGRADED, event.getFormattedMessage(), advice), end));
+          new Entry(new Problem(ProblemKind.DEGRADED, event.getFormattedMessage(), advice), end));
     } else {
       describe(event)
           .ifPresent(text ->
-              entries.put(
-                  logger, new Entry(new NodeWarning(ProblemKind.INTERNAL_ERROR, text), end)));
+              entries.put(logger, new Entry(new Problem(ProblemKind.INTERNAL_ERROR, text), end)));
     }
   }
 
@@ -120,7 +118,7 @@ public final class ProblemAppender extends UnsynchronizedAppenderBase<ILoggingEv
     return (Logger) LoggerFactory.getLogger("io.swarmdns");
   }
 
-  public List<NodeWarning> warnings() {
+  public List<Problem> warnings() {
     entries
         .values()
         .removeIf(entry ->

@@ -1,7 +1,7 @@
 package io.swarmdns.server.warning;
 
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
-import io.swarmdns.cluster.status.NodeWarning;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.Optional;
@@ -41,10 +41,10 @@ public final class CpuStarvation {
   }
 
   /// Returns a warning while the node is starved.
-  public synchronized Optional<NodeWarning> warning() {
+  public synchronized Optional<Problem> warning() {
     return isStarved
         ? Optional.of(
-            new NodeWarning(
+            new Problem(
                 ProblemKind.CPU,
                 "the node is starved of CPU time, which delays answers and can cause elections"))
         : Optional.empty();

@@ -1,12 +1,12 @@
 package io.swarmdns.server.warning;
 
 import io.swarmdns.authority.placement.GroupQuorum;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.timed.jobs.TimedChangeJob;
 import io.swarmdns.authority.xfrin.UnconfirmedZone;
 import io.swarmdns.cluster.status.BackupSummary;
 import io.swarmdns.cluster.status.JournalSummary;
-import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.proto.MemoryReport;
 import io.swarmdns.raft.log.LogHealth;
 import io.swarmdns.server.metrics.SecondarySummary;
@@ -49,33 +49,33 @@ public final class NodeWarnings {
 
   private NodeWarnings() {}
 
-  public static Optional<NodeWarning> ofLog(int group, LogHealth health) {
+  public static Optional<Problem> ofLog(int group, LogHealth health) {
     var log = group == 0 ? "the replicated log" : "the log of placement group " + group;
     return switch (health) {
       case LogHealth.Ok _, LogHealth.Removed _ -> Optional.empty();
       case LogHealth.Repaired(String what) ->
           Optional.of(
-              new NodeWarning(
+              new Problem(
                       ProblemKind.REPAIRED,
                       log + " was damaged and has been repaired (" + truncate(what) + ")")
                   .about("group " + group));
       case LogHealth.DiskShortage disk ->
           Optional.of(
-              new NodeWarning(
+              new Problem(
                   ProblemKind.DISK_FULL,
                   "the disk is full: changes require "
                       + (disk.neededBytes() >> 20)
                       + " MiB of free space"));
       case LogHealth.Halted(long index, String reason) ->
           Optional.of(
-              new NodeWarning(
+              new Problem(
                       ProblemKind.ENTRY_FAILED,
                       "a software defect has stopped " + log + ": " + reason,
                       adviceForDefect(group, index))
                   .about("group " + group));
       case LogHealth.Stopped(String reason) ->
           Optional.of(
-              new NodeWarning(ProblemKind.STOPPED, log + " has stopped (" + truncate(reason) + ")")
+              new Problem(ProblemKind.STOPPED, log + " has stopped (" + truncate(reason) + ")")
                   .about("group " + group));
     };
   }
@@ -97,13 +97,12 @@ public final class NodeWarnings {
   }
 
   /// @param reserveBytes the free space below which the node rejects changes
-  public static Optional<NodeWarning> ofDisk(
-      Path dataDirectory, long freeBytes, long reserveBytes) {
+  public static Optional<Problem> ofDisk(Path dataDirectory, long freeBytes, long reserveBytes) {
     long warningBytes = diskWarningBytes(reserveBytes);
     long mebibytes = Math.ceilDiv(warningBytes, 1 << 20);
     return warnIf(
         freeBytes < warningBytes,
-        new NodeWarning(
+        new Problem(
             ProblemKind.DISK,
             "the disk has less than "
                 + (mebibytes % 1024 == 0 ? mebibytes / 1024 + " GiB" : mebibytes + " MiB")
@@ -112,10 +111,10 @@ public final class NodeWarnings {
   }
 
   /// @param leastBytes the lowest recent heap usage; higher readings may include garbage
-  public static Optional<NodeWarning> ofHeap(long leastBytes, long maxBytes) {
+  public static Optional<Problem> ofHeap(long leastBytes, long maxBytes) {
     return warnIf(
         (double) leastBytes > HEAP_SHARE_MAX * (double) maxBytes,
-        new NodeWarning(
+        new Problem(
             ProblemKind.HEAP, "the Java heap of " + (maxBytes >> 20) + " MiB is nearly full"));
   }
 
@@ -125,10 +124,10 @@ public final class NodeWarnings {
         / (double) memory.getLimitBytes();
   }
 
-  public static Optional<NodeWarning> ofMemory(MemoryReport memory) {
+  public static Optional<Problem> ofMemory(MemoryReport memory) {
     return warnIf(
         memorySpareRatio(memory) < MEMORY_SHARE_MIN,
-        new NodeWarning(
+        new Problem(
             ProblemKind.MEMORY,
             "the memory limit of "
                 + (memory.getLimitBytes() >> 20)
@@ -137,8 +136,8 @@ public final class NodeWarnings {
 
   /// @param expiries the expiry times by certificate use; cluster-wide certificates are ignored,
   ///   because they are not a problem of one node
-  public static List<NodeWarning> ofCertificates(Map<String, Instant> expiries, Instant now) {
-    var warnings = new ArrayList<NodeWarning>();
+  public static List<Problem> ofCertificates(Map<String, Instant> expiries, Instant now) {
+    var warnings = new ArrayList<Problem>();
     expiries.forEach((use, end) -> {
       if (end.isAfter(now.plus(CERTIFICATE_VALIDITY_MIN))) {
         return;
@@ -149,10 +148,10 @@ public final class NodeWarnings {
       switch (use) {
         case "tls" ->
             warnings.add(
-                new NodeWarning(
+                new Problem(
                     ProblemKind.TLS, "a TLS certificate for DNS or HTTP clients" + expiryText));
         case "node" ->
-            warnings.add(new NodeWarning(ProblemKind.NODE, "the node's certificate" + expiryText));
+            warnings.add(new Problem(ProblemKind.NODE, "the node's certificate" + expiryText));
         default -> {}
       }
     });
@@ -160,11 +159,11 @@ public final class NodeWarnings {
   }
 
   /// @param first the first few zones whose files were rejected
-  public static Optional<NodeWarning> ofFiles(int refused, List<NodeStatus.FailedZone> first) {
+  public static Optional<Problem> ofFiles(int refused, List<NodeStatus.FailedZone> first) {
     return first.stream()
         .findFirst()
         .map(zone ->
-            new NodeWarning(
+            new Problem(
                     ProblemKind.FILES,
                     "the zone file of "
                         + zone.zone()
@@ -177,13 +176,13 @@ public final class NodeWarnings {
 
   /// Warns about secondary zones that cannot be refreshed from their primary servers. The warning
   /// names the zone that expires first.
-  public static Optional<NodeWarning> ofPrimaries(List<UnconfirmedZone> zones, Instant now) {
+  public static Optional<Problem> ofPrimaries(List<UnconfirmedZone> zones, Instant now) {
     return zones.stream()
         .min(
             Comparator.comparing((UnconfirmedZone zone) -> zone.expiry().orElse(Instant.MAX))
                 .thenComparing(UnconfirmedZone::zone))
         .map(zone ->
-            new NodeWarning(
+            new Problem(
                     ProblemKind.PRIMARIES,
                     "cannot refresh zone "
                         + (zone.zone() + andMore(zones.size()))
@@ -198,10 +197,10 @@ public final class NodeWarnings {
                 .about("zone " + zone.zone()));
   }
 
-  public static Optional<NodeWarning> ofSecondaries(SecondarySummary secondaries) {
+  public static Optional<Problem> ofSecondaries(SecondarySummary secondaries) {
     return warnIf(
             secondaries.zonesAhead() > 0,
-            new NodeWarning(
+            new Problem(
                 ProblemKind.SECONDARIES_AHEAD,
                 "a secondary server is ahead of this cluster on a zone"
                     + andMore(secondaries.zonesAhead())
@@ -209,11 +208,11 @@ public final class NodeWarnings {
         .or(() -> ofLaggingSecondaries(secondaries));
   }
 
-  private static Optional<NodeWarning> ofLaggingSecondaries(SecondarySummary secondaries) {
+  private static Optional<Problem> ofLaggingSecondaries(SecondarySummary secondaries) {
     return secondaries
         .firstBehind()
         .map(first ->
-            new NodeWarning(
+            new Problem(
                     ProblemKind.SECONDARIES,
                     "secondary server "
                         + first.server().address()
@@ -224,21 +223,21 @@ public final class NodeWarnings {
   }
 
   /// @param failures the name of each failing ALIAS record, with the reason
-  public static Optional<NodeWarning> ofAliases(List<String> failures) {
+  public static Optional<Problem> ofAliases(List<String> failures) {
     return failures.stream()
         .findFirst()
         .map(first ->
-            new NodeWarning(
+            new Problem(
                     ProblemKind.ALIAS,
                     "cannot resolve the ALIAS record of " + first + andMore(failures.size()))
                 .about("record " + first.replaceFirst("[: ].*", "")));
   }
 
-  public static Optional<NodeWarning> ofSteering(List<String> problems) {
+  public static Optional<Problem> ofSteering(List<String> problems) {
     return problems.stream()
         .findFirst()
         .map(first ->
-            new NodeWarning(
+            new Problem(
                 ProblemKind.STEERING,
                 first,
                 "Until then, the name keeps its last targets (such problems: "
@@ -248,43 +247,43 @@ public final class NodeWarnings {
 
   /// Returns one warning for each of the first few zones, so that a reader who is limited to some
   /// zones usually sees the problems of these zones.
-  public static List<NodeWarning> ofTimedChanges(List<TimedChangeJob.Problem> problems) {
+  public static List<Problem> ofTimedChanges(List<TimedChangeJob.Stop> problems) {
     var byZone = new LinkedHashMap<ZoneId, List<String>>();
     problems.forEach(
         it -> byZone.computeIfAbsent(it.zone(), _ -> new ArrayList<>()).add(it.text()));
-    var warnings = new ArrayList<NodeWarning>();
+    var warnings = new ArrayList<Problem>();
     byZone.forEach((zone, texts) -> {
       if (warnings.size() < TIMED_ZONES_MAX) {
         var text = truncate(texts.getFirst()) + andMore(texts.size());
-        warnings.add(new NodeWarning(ProblemKind.TIMED_CHANGE, text).about("zone " + zone));
+        warnings.add(new Problem(ProblemKind.TIMED_CHANGE, text).about("zone " + zone));
       }
     });
     if (byZone.size() > TIMED_ZONES_MAX) {
       warnings.add(
-          new NodeWarning(
+          new Problem(
               ProblemKind.TIMED_CHANGE,
               "timed changes of further zones have stopped, or will stop"));
     }
     return warnings;
   }
 
-  public static Optional<NodeWarning> ofJournal(JournalSummary journal) {
+  public static Optional<Problem> ofJournal(JournalSummary journal) {
     return warnIf(
         journal.lagMillis() > JOURNAL_LAG_MAX.toMillis(),
-        new NodeWarning(
+        new Problem(
             ProblemKind.JOURNAL,
             "recent changes have not been backed up to another node or region"));
   }
 
-  public static Optional<NodeWarning> ofBackups(BackupSummary backups) {
+  public static Optional<Problem> ofBackups(BackupSummary backups) {
     return warnIf(
         backups.missingObjects() > 0,
-        new NodeWarning(
+        new Problem(
             ProblemKind.VAULT,
             "some backups on the node are incomplete, and no other node has the missing parts"));
   }
 
-  private static Optional<NodeWarning> warnIf(boolean condition, NodeWarning warning) {
+  private static Optional<Problem> warnIf(boolean condition, Problem warning) {
     return condition ? Optional.of(warning) : Optional.empty();
   }
 

@@ -1,7 +1,7 @@
 package io.swarmdns.server.warning;
 
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
-import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NoteKind;
@@ -43,7 +43,7 @@ public final class PlaceholderMonitor {
     });
   }
 
-  public Optional<NodeWarning> check() {
+  public Optional<Problem> check() {
     var restricted = served.restrictedZones();
     var zones =
         List.copyOf(byStore.values()).stream()
@@ -55,7 +55,7 @@ public final class PlaceholderMonitor {
     return zones.stream()
         .min(Comparator.naturalOrder())
         .map(zone ->
-            new NodeWarning(
+            new Problem(
                     ProblemKind.PLACEHOLDERS,
                     "zone %s%s %s"
                         .formatted(

@@ -1,11 +1,11 @@
 package io.swarmdns.server.warning;
 
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSamples;
 import io.swarmdns.cluster.status.MetricSource;
-import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.ValidityPeriod;
 import io.swarmdns.zone.store.ServedZones;
@@ -63,7 +63,7 @@ public final class SignatureMonitor implements MetricSource {
   /// @param expiring the number of zones with signatures that should have been renewed
   /// @param invalid the number of zones with signatures that have expired or are not yet valid
   private record Summary(
-      long secondsLeft, long expiring, long invalid, Optional<NodeWarning> warning) {}
+      long secondsLeft, long expiring, long invalid, Optional<Problem> warning) {}
 
   public SignatureMonitor(ServedZones served) {
     this.served = served;
@@ -82,7 +82,7 @@ public final class SignatureMonitor implements MetricSource {
   ///
   /// @param cluster the cluster's settings, which list the zones that the cluster signs
   /// @return a warning about the zone that fails validation first, if any zone is at risk
-  public Optional<NodeWarning> check(Settings cluster, Instant now) {
+  public Optional<Problem> check(Settings cluster, Instant now) {
     checks++;
     if (!changed.isEmpty() || !cluster.equals(lastSettings) || checks % IDLE_CHECKS == 0) {
       lastSettings = cluster;
@@ -102,12 +102,12 @@ public final class SignatureMonitor implements MetricSource {
   /// this method after [#check], on the same thread.
   ///
   /// @param wasTransferred whether a zone's current version came from a primary server
-  public Optional<NodeWarning> checkReleased(Predicate<ZoneId> wasTransferred) {
+  public Optional<Problem> checkReleased(Predicate<ZoneId> wasTransferred) {
     var released = unmaintained.stream().filter(wasTransferred).toList();
     return released.stream()
         .min(Comparator.comparing(this::expiry).thenComparing(Comparator.naturalOrder()))
         .map(zone ->
-            new NodeWarning(
+            new Problem(
                     ProblemKind.RELEASED,
                     "signed zone %s%s was released without its private keys, so its signatures are valid only until %s"
                         .formatted(zone, andMore(released.size() - 1), expiry(zone)),
@@ -173,7 +173,7 @@ public final class SignatureMonitor implements MetricSource {
         : Math.clamp(share, WARNING_SECONDS_MIN, WARNING_SECONDS_MAX);
   }
 
-  private NodeWarning warning(Settings cluster, ZoneId zone, int others, Instant now) {
+  private Problem warning(Settings cluster, ZoneId zone, int others, Instant now) {
     var period = Objects.requireNonNull(scans.get(zone)).period();
     var begin = Instant.ofEpochSecond(period.beginSeconds());
     var end = Instant.ofEpochSecond(period.endSeconds());
@@ -181,7 +181,7 @@ public final class SignatureMonitor implements MetricSource {
         begin.isAfter(now)
             ? "are not valid before " + begin
             : (end.isBefore(now) ? "expired at " : "expire at ") + end;
-    return new NodeWarning(
+    return new Problem(
             ProblemKind.SIGNATURES,
             "DNSSEC signatures of zone " + zone + andMore(others) + " " + problem,
             advice(cluster, zone))

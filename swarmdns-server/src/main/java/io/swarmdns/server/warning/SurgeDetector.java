@@ -1,6 +1,6 @@
 package io.swarmdns.server.warning;
 
-import io.swarmdns.cluster.status.NodeWarning;
+import io.swarmdns.authority.problem.Problem;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
@@ -20,7 +20,7 @@ final class SurgeDetector {
 
   private final LongSupplier counter;
   private final Threshold limit;
-  private final NodeWarning template;
+  private final Problem template;
   private long counted;
   private long total;
   private double peakPerSecond;
@@ -28,7 +28,7 @@ final class SurgeDetector {
   private int lowChecks;
 
   /// @param template the warning to report; the event counts are appended to its description
-  SurgeDetector(LongSupplier counter, Threshold limit, NodeWarning template) {
+  SurgeDetector(LongSupplier counter, Threshold limit, Problem template) {
     this.counter = counter;
     this.limit = limit;
     this.template = template;
@@ -38,7 +38,7 @@ final class SurgeDetector {
   ///
   /// @param queries the number of queries since the last check
   /// @param seconds the time since the last check
-  Optional<NodeWarning> check(long queries, double seconds) {
+  Optional<Problem> check(long queries, double seconds) {
     long more = counter.getAsLong() - counted;
     counted += more;
     total += more;
@@ -62,6 +62,6 @@ final class SurgeDetector {
             + " in total, up to "
             + Math.round(Math.ceil(peakPerSecond))
             + " per second";
-    return Optional.of(new NodeWarning(template.kind(), what, template.advice()));
+    return Optional.of(new Problem(template.kind(), what, template.advice()));
   }
 }

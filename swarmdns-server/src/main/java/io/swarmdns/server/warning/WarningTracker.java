@@ -1,6 +1,6 @@
 package io.swarmdns.server.warning;
 
-import io.swarmdns.cluster.status.NodeWarning;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.proto.NodeTrouble;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,13 +17,13 @@ import org.slf4j.LoggerFactory;
 public final class WarningTracker {
   private static final Logger LOG = LoggerFactory.getLogger(WarningTracker.class);
 
-  private record Entry(NodeWarning warning, Instant since) {}
+  private record Entry(Problem warning, Instant since) {}
 
   private Map<String, Entry> entries = Map.of();
 
   /// Replaces the active warnings, and returns them with their start times in the form that is
   /// gossiped to other nodes.
-  public List<NodeTrouble> update(List<NodeWarning> warnings, Instant now) {
+  public List<NodeTrouble> update(List<Problem> warnings, Instant now) {
     var next = new LinkedHashMap<String, Entry>();
     for (var warning : new LinkedHashSet<>(warnings)) {
       var key = warning.releasedCode() + " " + warning.subject();

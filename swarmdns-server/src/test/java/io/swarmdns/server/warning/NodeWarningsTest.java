@@ -8,11 +8,11 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.xfrin.UnconfirmedZone;
 import io.swarmdns.cluster.status.BackupSummary;
 import io.swarmdns.cluster.status.JournalSummary;
-import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.proto.MemoryReport;
 import io.swarmdns.raft.log.LogHealth;
 import io.swarmdns.server.metrics.EngineCounters;
@@ -51,7 +51,7 @@ class NodeWarningsTest {
       new SurgeDetector(
           () -> counted,
           new SurgeDetector.Threshold(10, 0.1),
-          new NodeWarning(ProblemKind.FLOOD, "a flood", "Wait"));
+          new Problem(ProblemKind.FLOOD, "a flood", "Wait"));
   private Instant now = NOW;
 
   @BeforeEach

@@ -3,7 +3,7 @@ package io.swarmdns.server.warning;
 import static io.swarmdns.testkit.junit.RaisedProblems.assertRaised;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.swarmdns.cluster.status.NodeWarning;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
@@ -47,7 +47,7 @@ class PlaceholderMonitorTest {
   private String warning() {
     var warning = monitor.check();
     warning.ifPresent(found -> assertRaised("placeholders", found));
-    return warning.map(NodeWarning::description).orElse("");
+    return warning.map(Problem::description).orElse("");
   }
 
   @Test

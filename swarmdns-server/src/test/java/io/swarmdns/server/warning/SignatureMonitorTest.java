@@ -4,8 +4,8 @@ import static io.swarmdns.testkit.junit.RaisedProblems.assertRaised;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.proto.PrimarySource;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -78,7 +78,7 @@ public class SignatureMonitorTest {
   private String warning(Settings cluster, Instant now) {
     var warning = monitor.check(cluster, now);
     warning.ifPresent(found -> assertRaised("signatures", found));
-    return warning.map(NodeWarning::description).orElse("");
+    return warning.map(Problem::description).orElse("");
   }
 
   private String metrics() {
@@ -142,7 +142,7 @@ public class SignatureMonitorTest {
     assertEquals("", warning(cluster, NOW));
     return monitor
         .checkReleased(ZoneId.ofOrigin("moved.test")::equals)
-        .map(NodeWarning::text)
+        .map(Problem::text)
         .orElse("");
   }
 

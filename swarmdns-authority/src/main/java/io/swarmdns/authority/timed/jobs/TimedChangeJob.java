@@ -42,7 +42,7 @@ public final class TimedChangeJob implements GroupEvents.Listener {
   private final Map<ZoneId, List<String>> problems = new ConcurrentSkipListMap<>();
 
   /// A timed change that has stopped, or that will stop at its next step.
-  public record Problem(ZoneId zone, String text) {}
+  public record Stop(ZoneId zone, String text) {}
 
   public TimedChangeJob(JobContext context, NodeClock clock) {
     this.context = context;
@@ -117,11 +117,11 @@ public final class TimedChangeJob implements GroupEvents.Listener {
     return found;
   }
 
-  public List<Problem> problems() {
-    var all = new ArrayList<Problem>();
+  public List<Stop> problems() {
+    var all = new ArrayList<Stop>();
     problems.forEach((zone, texts) -> {
       if (context.ledGroup(zone).isPresent()) {
-        texts.forEach(text -> all.add(new Problem(zone, text)));
+        texts.forEach(text -> all.add(new Stop(zone, text)));
       }
     });
     return all;

@@ -2,12 +2,12 @@ package io.swarmdns.cluster.backup.keys;
 
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.cluster.node.IssuingKeyService;
-import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.peer.identity.IssuerKey;
 import io.swarmdns.proto.Role;
 import io.swarmdns.proto.SettingsChange;
@@ -153,25 +153,24 @@ public final class IssuerKeyReconciler {
   }
 
   /// Returns the warnings about keys that this node lacks.
-  public List<NodeWarning> warnings() {
+  public List<Problem> warnings() {
     if (context.trust().identity().issuerKey().isEmpty()) {
       return List.of();
     }
     if (IssuingKeyService.isMissingAt(context)) {
       return List.of(
-          new NodeWarning(
-              ProblemKind.ISSUER_KEY, "the node has not received the current issuing key"));
+          new Problem(ProblemKind.ISSUER_KEY, "the node has not received the current issuing key"));
     }
-    var warnings = new ArrayList<NodeWarning>();
+    var warnings = new ArrayList<Problem>();
     if (!context.zoneKeys().isSealReadable()) {
       warnings.add(
-          new NodeWarning(
+          new Problem(
               ProblemKind.KEY_SEAL,
               "the private DNSSEC and ACME keys cannot be decrypted, so signatures will expire"));
     }
     if (!hasRightSigner(context.state().settings())) {
       warnings.add(
-          new NodeWarning(
+          new Problem(
               ProblemKind.BACKUP_SIGNER,
               "the node signs backups with the key %s, which older backup keys do not trust"
                   .formatted(BackupSigners.text(BackupSigners.fingerprint(own().signer())))));

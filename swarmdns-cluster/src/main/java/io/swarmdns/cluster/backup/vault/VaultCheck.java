@@ -1,5 +1,6 @@
 package io.swarmdns.cluster.backup.vault;
 
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.backup.archive.ObjectChecks;
@@ -7,7 +8,6 @@ import io.swarmdns.backup.archive.StoredContents;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.OwnVault;
 import io.swarmdns.backup.vault.VaultPlace;
-import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.system.TaskMonitor;
 import java.io.IOException;
@@ -199,12 +199,12 @@ final class VaultCheck {
     return Optional.empty();
   }
 
-  Optional<NodeWarning> warning() {
+  Optional<Problem> warning() {
     var subject = "vault " + vault.place();
     return access
         .failure()
         .map(failure ->
-            new NodeWarning(
+            new Problem(
                 ProblemKind.VAULT_UNUSABLE,
                 subject
                     + " accepts no backups: "
@@ -213,7 +213,7 @@ final class VaultCheck {
         .or(() ->
             content
                 .failure()
-                .map(failure -> new NodeWarning(ProblemKind.VAULT_INCOMPLETE, failure.cause())))
+                .map(failure -> new Problem(ProblemKind.VAULT_INCOMPLETE, failure.cause())))
         .map(warning -> warning.about(subject));
   }
 

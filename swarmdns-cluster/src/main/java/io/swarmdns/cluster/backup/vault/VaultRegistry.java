@@ -1,13 +1,13 @@
 package io.swarmdns.cluster.backup.vault;
 
 import io.swarmdns.authority.placement.NodePlacement;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.OwnVault;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.backup.vault.VaultPlace;
 import io.swarmdns.cluster.backup.keys.BackupSigners;
 import io.swarmdns.cluster.node.ClusterContext;
-import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.proto.Role;
 import io.swarmdns.proto.SavedGroup;
 import io.swarmdns.proto.SettingKey;
@@ -124,7 +124,7 @@ public final class VaultRegistry {
         : VaultCheck.Expected.NOTHING;
   }
 
-  public List<NodeWarning> warnings() {
+  public List<Problem> warnings() {
     return context.state().settings().all(SettingKey.Kind.BACKUP_RECIPIENT).isEmpty()
         ? List.of()
         : external.values().stream().flatMap(check -> check.warning().stream()).toList();

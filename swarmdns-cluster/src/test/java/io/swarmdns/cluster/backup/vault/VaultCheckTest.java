@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.backup.archive.ArchiveWriter;
 import io.swarmdns.backup.archive.Epoch;
 import io.swarmdns.backup.archive.Points;
@@ -13,7 +14,6 @@ import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.VaultPlace;
-import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.testkit.peer.MemoryBucket;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -74,7 +74,7 @@ class VaultCheckTest {
     bucket.close();
   }
 
-  private Optional<NodeWarning> hourlyCheck(PointSigner trusted) {
+  private Optional<Problem> hourlyCheck(PointSigner trusted) {
     minutes += 60;
     check.poll(new VaultCheck.Expected(Map.of(0, POINT), trusted.keys(), 0));
     minutes++;

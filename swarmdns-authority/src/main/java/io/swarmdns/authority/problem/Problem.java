@@ -1,6 +1,5 @@
-package io.swarmdns.cluster.status;
+package io.swarmdns.authority.problem;
 
-import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.proto.NodeTrouble;
 import io.swarmdns.system.TaskFailure;
 
@@ -9,29 +8,29 @@ import io.swarmdns.system.TaskFailure;
 /// @param releasedCode see [ProblemKind#releasedCode]
 /// @param subject a type and a name, such as `group 3`; empty if the node is the subject
 /// @param advice the action that the operator should take
-public record NodeWarning(
+public record Problem(
     ProblemKind kind, String releasedCode, String subject, String description, String advice) {
-  public NodeWarning(ProblemKind kind, String description) {
+  public Problem(ProblemKind kind, String description) {
     this(kind, description, kind.remedy());
   }
 
-  public NodeWarning(ProblemKind kind, String description, String advice) {
+  public Problem(ProblemKind kind, String description, String advice) {
     this(kind, kind.releasedCode(), "", description, advice);
   }
 
-  public static NodeWarning of(TaskFailure failure) {
-    return new NodeWarning(
+  public static Problem of(TaskFailure failure) {
+    return new Problem(
             ProblemKind.TASK_FAILING,
             "the task '%s' does not succeed: %s".formatted(failure.task(), failure.cause()))
         .about("task " + failure.task());
   }
 
-  public NodeWarning about(String newSubject) {
-    return new NodeWarning(kind, releasedCode, newSubject, description, advice);
+  public Problem about(String newSubject) {
+    return new Problem(kind, releasedCode, newSubject, description, advice);
   }
 
-  public NodeWarning withReleasedCode(String code) {
-    return new NodeWarning(kind, code, subject, description, advice);
+  public Problem withReleasedCode(String code) {
+    return new Problem(kind, code, subject, description, advice);
   }
 
   public String text() {
