@@ -11,6 +11,7 @@ import static io.swarmdns.admin.AdminRequests.remove;
 import static io.swarmdns.admin.AdminRequests.setAddress;
 import static io.swarmdns.admin.AdminRequests.zone;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
@@ -262,10 +263,12 @@ class ZoneMovesTest {
     assertCommitted(edit(n1, createZone("example.", 1)));
     var request = MoveZoneRequest.newBuilder().setOrigin("example").setGroup(2).build();
     var serverCall = new CompletableFuture<Context>();
+    var moveContext = new CompletableFuture<Context>();
     n1.callListener = serverCall::complete;
     try (var call = Context.current().withCancellation()) {
       n1.sleeper =
           _ -> {
+            moveContext.complete(Context.current());
             call.cancel(new TimeoutException());
             Poll.until("the server has noticed the cancellation", serverCall.join()::isCancelled);
           };
@@ -278,6 +281,7 @@ class ZoneMovesTest {
             groups.get(1).store.current().get(EXAMPLE) == null
                 && placed(n1, "example.").getMove().isEmpty());
     assertOnlyIn(2, EXAMPLE);
+    assertFalse(moveContext.join().isCancelled(), "the move could not call other nodes");
   }
 
   @Test
