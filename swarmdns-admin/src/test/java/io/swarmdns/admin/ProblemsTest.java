@@ -11,7 +11,7 @@ import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.GroupContext;
-import io.swarmdns.cluster.node.ClusterHealth;
+import io.swarmdns.cluster.node.ClusterMonitor;
 import io.swarmdns.cluster.status.GossipedWarnings;
 import io.swarmdns.peer.identity.ClockSkew;
 import io.swarmdns.proto.AppliedReport;
@@ -183,10 +183,10 @@ class ProblemsTest {
   @Test
   void everyDelayOfChangesIsReported() {
     var root = node.context.rootGroup();
-    assertEquals(List.of(), ClusterHealth.delays(root));
+    assertEquals(List.of(), ClusterMonitor.delays(root));
     node.log.delays = Set.of(WriteDelay.values());
     var delays =
-        ClusterHealth.delays(
+        ClusterMonitor.delays(
             new GroupContext(
                 0,
                 root.store(),

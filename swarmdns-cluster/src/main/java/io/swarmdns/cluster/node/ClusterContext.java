@@ -3,6 +3,7 @@ package io.swarmdns.cluster.node;
 import io.swarmdns.authority.dnssec.ClusterSigner;
 import io.swarmdns.authority.dnssec.ZoneKeyGenerator;
 import io.swarmdns.authority.leader.LeaderClient;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SettingsWriter;
@@ -28,6 +29,7 @@ import java.util.function.Supplier;
 /// The components of a running cluster node, for use by the admin and DNS services.
 ///
 /// @param name this node's name
+/// @param answersQueries false on a witness
 /// @param authority supplies the CA that issues certificates, or empty if this node has no issuing
 ///   key
 /// @param zoneKeys generates DNSSEC keys
@@ -41,6 +43,7 @@ import java.util.function.Supplier;
 /// @param timer schedules delayed tasks, which must not block
 public record ClusterContext(
     String name,
+    boolean answersQueries,
     ClusterFiles files,
     ClusterOptions options,
     ClusterTrust trust,
@@ -66,6 +69,11 @@ public record ClusterContext(
   /// Returns the replicated state of group 0, which includes the cluster's settings.
   public GroupState state() {
     return rootGroup.state();
+  }
+
+  /// Returns the current settings of the cluster.
+  public Settings settings() {
+    return state().settings();
   }
 
   /// Returns the replicated log of group 0.

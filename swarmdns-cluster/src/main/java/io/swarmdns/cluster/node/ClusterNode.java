@@ -293,18 +293,14 @@ public final class ClusterNode implements AutoCloseable {
     lifecycle.pollWhileStarting(timer);
   }
 
-  /// Opens the cluster ports, finds the other nodes, and starts to participate in the cluster. Call
-  /// this after [#open].
+  /// Opens the peer port and finds the other nodes. Call this after [#open], and finish with
+  /// [Joining#openControl].
   ///
   /// @param queries the endpoints for relaying queries to and from peers; empty if this node
   ///   answers no queries
   /// @param nodeServices additional services for other nodes, on the peer port
-  /// @param services creates the admin services for the control port and the Unix socket
   /// @throws IOException if an address cannot be bound
-  public void join(
-      Optional<RelayEndpoints> queries,
-      List<BindableService> nodeServices,
-      ControlServices.Factory services)
+  public Joining join(Optional<RelayEndpoints> queries, List<BindableService> nodeServices)
       throws IOException {
     relay.start(queries);
     var peersLater = new AtomicReference<@Nullable Peers>();
@@ -341,14 +337,43 @@ public final class ClusterNode implements AutoCloseable {
     membership.subscribe(MembershipListener.onAnyChange(this::onMembershipChanged));
     var context =
         context(peers, new HolderChannels(membership::members, channels::toNode, relay), nodes);
-    var admin = services.create(context);
-    var adminServices = admin.services().stream().map(BindableService::bindService).toList();
-    if (ports.isPresent()) {
-      ports.get().openControl(context, adminServices, admin.enrolmentHandler(), recovery);
+    return new Joining(context, ports, gossip);
+  }
+
+  /// A node that has found its peers, but does not yet accept commands or report itself as ready.
+  public final class Joining {
+    private final ClusterContext context;
+    private final Optional<ClusterPorts> ports;
+    private final GossipPublisher gossip;
+
+    private Joining(ClusterContext context, Optional<ClusterPorts> ports, GossipPublisher gossip) {
+      this.context = context;
+      this.ports = ports;
+      this.gossip = gossip;
     }
-    var local = LocalControlServer.start(options.adminSocket(), trust, adminServices);
-    joined = new JoinedNode(ports, gossip, peers, local, admin.warnings());
-    lifecycle.enter(NodeState.INITIALIZE);
+
+    public ClusterContext context() {
+      return context;
+    }
+
+    /// Opens the control port and the Unix socket, and lets the node catch up with its leaders.
+    ///
+    /// @throws IOException if an address cannot be bound
+    public void openControl(ControlServices admin) throws IOException {
+      var adminServices = admin.services().stream().map(BindableService::bindService).toList();
+      if (ports.isPresent()) {
+        ports.get().openControl(context, adminServices, admin.enrolmentHandler(), recovery);
+      }
+      var local = LocalControlServer.start(options.adminSocket(), trust, adminServices);
+      joined = new JoinedNode(ports, gossip, context.peers(), local, admin.warnings());
+      lifecycle.enter(NodeState.INITIALIZE);
+      startSupervision(context, gossip);
+    }
+  }
+
+  private void startSupervision(ClusterContext context, GossipPublisher gossip) {
+    var peers = context.peers();
+    var settingsWriter = context.settingsWriter();
 
     signing
         .hsmMonitor()
@@ -361,7 +386,7 @@ public final class ClusterNode implements AutoCloseable {
     ticker.start(() -> supervision.run(() -> tick(reconciler, settingsWriter)));
     ticker.pollNow(); // A sole voter is ready at once.
 
-    if (queries.isPresent()) {
+    if (relay.endpoints().isPresent()) {
       var observer = new RouteObserver(relay, peers, groups, context.rootGroup());
       timer.repeatOn(
           "route check",
@@ -395,6 +420,7 @@ public final class ClusterNode implements AutoCloseable {
         number -> groups.get(number).flatMap(LocalGroup::groupContext);
     return new ClusterContext(
         name,
+        answersQueries(),
         files,
         options,
         trust,

@@ -13,11 +13,4 @@ import java.util.function.Supplier;
 public record ControlServices(
     List<BindableService> services,
     EnrolmentHandler enrolmentHandler,
-    Supplier<List<String>> warnings) {
-
-  /// Creates the services once the node has joined its cluster.
-  @FunctionalInterface
-  public interface Factory {
-    ControlServices create(ClusterContext context);
-  }
-}
+    Supplier<List<String>> warnings) {}

@@ -42,6 +42,13 @@ public final class MetricSamples {
         });
   }
 
+  /// Adds the value 0 to a metric without labels, unless a source has added a value.
+  public void addZeroIfAbsent(Metric metric) {
+    if (!points.containsKey(metric)) {
+      add(metric, 0);
+    }
+  }
+
   /// Adds a gauge value in seconds, with sub-second precision.
   public void addSeconds(Metric metric, Duration value, String... labelValues) {
     addFraction(metric, (double) value.toSeconds() + value.toNanosPart() / 1e9, labelValues);

@@ -5,14 +5,12 @@ import io.swarmdns.routing.relay.RelayCounters;
 import io.swarmdns.routing.relay.RelayServiceCounters;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 
-/// Exports the metrics of query relaying between nodes, including the pheromone weights. Exports
-/// nothing on a node without a relay.
+/// Exports the metrics of query relaying between nodes, including the pheromone weights.
 ///
 /// @param counters supplies the current counters of both ends of the relay
-public record RelayMetrics(Supplier<Optional<Counters>> counters) implements MetricSource {
+public record RelayMetrics(Supplier<Counters> counters) implements MetricSource {
   /// The counters of both ends of the relay.
   ///
   /// @param relayed counts the queries that this node relayed to other nodes
@@ -27,10 +25,7 @@ public record RelayMetrics(Supplier<Optional<Counters>> counters) implements Met
 
   @Override
   public void collect(MetricSamples samples) {
-    counters.get().ifPresent(ends -> collect(samples, ends));
-  }
-
-  private static void collect(MetricSamples samples, Counters ends) {
+    var ends = counters.get();
     var relayed = ends.relayed();
     samples.add(Metric.RELAY_QUERIES, relayed.answered().sum(), "answered");
     samples.add(Metric.RELAY_QUERIES, relayed.retried().sum(), "retried");

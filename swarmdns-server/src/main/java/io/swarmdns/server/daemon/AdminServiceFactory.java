@@ -8,14 +8,12 @@ import io.swarmdns.admin.rpc.AdminContext.IssuerStore;
 import io.swarmdns.admin.rpc.GossipNodeState;
 import io.swarmdns.admin.rpc.LocalNodeInfo;
 import io.swarmdns.admin.rpc.SteeringState;
-import io.swarmdns.authority.dnssec.DnskeyCheck;
-import io.swarmdns.authority.dnssec.ParentZones;
+import io.swarmdns.authority.alias.AliasJob;
 import io.swarmdns.authority.guard.GuardWarnings;
-import io.swarmdns.authority.health.HealthView;
-import io.swarmdns.authority.jobs.JobScheduler;
-import io.swarmdns.authority.notify.NotifyService;
+import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.authority.xfrin.ZoneComparer;
+import io.swarmdns.backup.keys.PointSigner;
+import io.swarmdns.cluster.backup.keys.BackupSigners;
 import io.swarmdns.cluster.backup.vault.ClusterVaults;
 import io.swarmdns.cluster.clock.ClockSkewMonitor;
 import io.swarmdns.cluster.node.ClusterContext;
@@ -24,36 +22,18 @@ import io.swarmdns.cluster.stats.NodeStatistics;
 import io.swarmdns.cluster.stats.StatisticsService;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.check.ZoneTextLoader;
-import io.swarmdns.zone.steer.AddressGuard;
-import io.swarmdns.zone.store.ServedZones;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.Optional;
 
 /// Builds the gRPC admin service from the components of a cluster node.
-///
-/// @param backups the vaults that store backups
-/// @param secondaries sends NOTIFY messages to secondary servers when zones change
-/// @param nameServers checks which DNSKEY records the name servers serve
-/// @param parents looks up DS records and delegations in parent zones
-/// @param comparer compares zones with other servers
-record AdminServiceFactory(
-    ClusterVaults backups,
-    NotifyService secondaries,
-    Supplier<List<JobScheduler.JobStatus>> jobs,
-    HealthView health,
-    SteeringState steering,
-    AddressGuard checkGuard,
-    ServedZones served,
-    DnskeyCheck nameServers,
-    ParentZones parents,
-    ZoneComparer comparer,
-    ClockSkewMonitor clocks,
-    LocalNodeInfo facts) {
+final class AdminServiceFactory {
+  private AdminServiceFactory() {}
+
   private record IssuerUpdater(ClusterContext context) implements IssuerStore {
     @Override
     public X509Certificate ownIssuer() {
@@ -74,7 +54,16 @@ record AdminServiceFactory(
 
   /// Creates the service, and starts the jobs that renew the certificate and remove nodes on behalf
   /// of an orchestrator.
-  AdminService create(ClusterContext context) {
+  static AdminService start(
+      NodeContext local,
+      OtherDnsServers others,
+      ClusterVaults vaults,
+      TransferServices transfers,
+      AliasJob aliases,
+      JobContext jobs,
+      ClockSkewMonitor clocks) {
+    var context = others.cluster();
+    var pools = local.pools();
     var trust = context.trust();
     var admin =
         new AdminContext(
@@ -96,20 +85,21 @@ record AdminServiceFactory(
             context.authority(),
             new IssuerUpdater(context),
             context.zoneKeys(),
-            nameServers,
-            parents,
-            () -> comparer,
+            others.dnskeyCheck(),
+            others.parentZones(),
+            transfers.refresh()::comparer,
             clocks::last,
-            facts,
+            nodeInfo(local, context),
             new ZoneTextLoader(context.store().hasher(), context.clock()),
             context.files().dataDirectory(),
-            backups::reachable,
-            secondaries,
-            jobs,
-            health,
-            steering,
-            checkGuard,
-            served,
+            vaults::reachable,
+            transfers.notifier(),
+            jobs.scheduler()::status,
+            pools.view(),
+            new SteeringState(
+                pools.drains(), pools::plans, pools::report, () -> Optional.of(aliases)),
+            CheckRunners.guard(local.configuration(), () -> Optional.of(context)),
+            local.zones().served(),
             context.workers(),
             context.timer(),
             context.clock(),
@@ -119,6 +109,18 @@ record AdminServiceFactory(
     var service = new AdminService(admin);
     new CertificateJob(admin, service, CertificateJob.RESPONSE_TIMEOUT).start();
     return service;
+  }
+
+  private static LocalNodeInfo nodeInfo(NodeContext local, ClusterContext context) {
+    var options = local.options();
+    return new LocalNodeInfo(
+        options::webUrl,
+        new ServedCertificates(options)::trustByService,
+        local.queries()::count,
+        () -> BackupSigners.of(context.trust().identity()).map(PointSigner::keys),
+        local::diskReserveBytes,
+        local.configuration().bootstrap().plan(),
+        local.statistics());
   }
 
   static ControlServices controlServices(

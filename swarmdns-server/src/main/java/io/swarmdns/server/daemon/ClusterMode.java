@@ -5,6 +5,7 @@ import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.node.ClusterNode;
 import io.swarmdns.cluster.relay.RelayEndpoints;
 import io.swarmdns.cluster.status.NodeState;
+import io.swarmdns.cluster.status.RelayMetrics;
 import io.swarmdns.routing.pheromone.LoopUtilization;
 import io.swarmdns.zone.cookie.CookieSecrets;
 import java.io.IOException;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class ClusterMode implements NodeMode {
   private final NodeContext context;
   private final ClusterNode node;
-  private volatile @Nullable ClusterTasks tasks;
+  private volatile @Nullable ClusterServices services;
   private volatile @Nullable RelayEndpoints relaying;
   private volatile boolean isReady;
 
@@ -65,10 +66,8 @@ final class ClusterMode implements NodeMode {
     if (!early) {
       startAnswering();
     }
-    var newTasks = context.tasks(node);
-    newTasks.start(relaying());
-    tasks = newTasks;
-    if (isReady) { // the node became ready before the tasks could be told
+    services = new ClusterServices(context, node, relaying());
+    if (isReady) { // the node became ready before the services could be notified
       reloadZoneFiles();
     }
   }
@@ -84,6 +83,7 @@ final class ClusterMode implements NodeMode {
               node.localCopies(),
               node.timer());
       relaying = relay;
+      context.monitoring().addMetrics(new RelayMetrics(relay::counters));
       node.attachRelay(relay);
       context.queries().start(relay);
     }
@@ -109,7 +109,7 @@ final class ClusterMode implements NodeMode {
 
   @Override
   public void reloadZoneFiles() {
-    tasks().ifPresent(ClusterTasks::reloadZoneFiles);
+    services().ifPresent(ClusterServices::reloadZoneFiles);
   }
 
   @Override
@@ -118,18 +118,17 @@ final class ClusterMode implements NodeMode {
   }
 
   @Override
-  public Optional<ClusterTasks> tasks() {
-    return Optional.ofNullable(tasks);
+  public Optional<ClusterServices> services() {
+    return Optional.ofNullable(services);
   }
 
-  @Override
-  public Optional<RelayEndpoints> relaying() {
+  private Optional<RelayEndpoints> relaying() {
     return Optional.ofNullable(relaying);
   }
 
   @Override
   public void leave() {
-    tasks().ifPresent(ClusterTasks::close);
+    services().ifPresent(ClusterServices::close);
     node.leave();
   }
 

@@ -1,19 +1,18 @@
 package io.swarmdns.server.daemon;
 
 import io.swarmdns.admin.http.ApiMetrics;
-import io.swarmdns.authority.xfrin.RefreshScheduler;
-import io.swarmdns.cluster.backup.BackupScheduler;
+import io.swarmdns.authority.memory.MemoryMonitor;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.clock.ClockFile;
 import io.swarmdns.cluster.clock.ClockMonitor;
 import io.swarmdns.cluster.health.PoolHealth;
 import io.swarmdns.cluster.node.ClusterNode;
 import io.swarmdns.cluster.node.ZoneStores;
-import io.swarmdns.cluster.relay.RelayEndpoints;
 import io.swarmdns.cluster.stats.NodeStatistics;
 import io.swarmdns.cluster.stats.StatisticsJob;
+import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.cluster.status.NodeState;
-import io.swarmdns.cluster.status.RelayMetrics;
 import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.config.GeoSection;
@@ -21,22 +20,19 @@ import io.swarmdns.server.geo.GeoCache;
 import io.swarmdns.server.geo.GeoDatabase;
 import io.swarmdns.server.log.Logging;
 import io.swarmdns.server.log.ProblemAppender;
-import io.swarmdns.server.metrics.BackupMetrics;
-import io.swarmdns.server.metrics.ClusterMetrics;
-import io.swarmdns.server.metrics.GuardMetrics;
-import io.swarmdns.server.metrics.HealthMetrics;
-import io.swarmdns.server.metrics.JobMetrics;
 import io.swarmdns.server.metrics.Metrics;
 import io.swarmdns.server.metrics.NodeMetrics;
 import io.swarmdns.server.metrics.ProblemMetrics;
-import io.swarmdns.server.metrics.TransferMetrics;
 import io.swarmdns.server.metrics.ZoneMetrics;
 import io.swarmdns.server.metrics.ZoneTotals;
 import io.swarmdns.server.status.ClusterReadiness;
 import io.swarmdns.server.status.NodeStatus;
 import io.swarmdns.server.status.StatusServer;
 import io.swarmdns.server.warning.PlaceholderMonitor;
+import io.swarmdns.server.warning.RecoveryWarnings;
+import io.swarmdns.server.warning.ResourceMonitor;
 import io.swarmdns.server.warning.SignatureMonitor;
+import io.swarmdns.server.warning.TlsCertificateMonitor;
 import io.swarmdns.server.zones.ZoneImageCache;
 import io.swarmdns.system.BuildInfo;
 import io.swarmdns.system.SharedTimer;
@@ -48,18 +44,18 @@ import io.swarmdns.zone.store.ZoneStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A running SwarmDNS node. The constructor creates and connects all components, so it gives an
-/// overview of the system.
+/// A running SwarmDNS node. The constructor creates and connects the components that answer
+/// queries, and [ClusterServices] adds those that need the replicated log.
 ///
 /// Life cycle: construct, [#start], [#reload] any number of times, close. Thread-safe.
 public final class Node implements AutoCloseable {
@@ -70,9 +66,14 @@ public final class Node implements AutoCloseable {
   /// such a version would stay allocated until the next change.
   private static final Duration RECLAIM_INTERVAL = Duration.ofSeconds(1);
 
-  /// The subdirectory of the data directory that stores this node's backups and copies of other
-  /// nodes' backups.
-  static final String VAULT_DIRECTORY = "backup";
+  /// A node exports these metrics even while it has no [ClusterServices].
+  private static final List<Metric> ZERO_WITHOUT_SERVICES =
+      List.of(
+          Metric.ALIAS_FAILURES,
+          Metric.GUARD_REFUSALS,
+          Metric.TRANSFERS_HELD,
+          Metric.ZONES_UNCONFIRMED,
+          Metric.SWARM_EDITORS_STALLED);
 
   /// The file in the data directory that keeps the states of pool targets across a restart.
   private static final String VERDICT_FILE = "target-health";
@@ -102,13 +103,19 @@ public final class Node implements AutoCloseable {
   private final PoolHealth pools;
   private final GeoDatabase geo;
   private final NodeMode mode;
-  private final HealthMonitor health;
+  private final Monitoring monitoring = new Monitoring();
+  private final ResourceMonitor resources;
+  private final TlsCertificateMonitor certificates =
+      new TlsCertificateMonitor(InstantSource.system());
   private final ProblemReporter problems;
   private final ProblemAppender logged = new ProblemAppender(System::nanoTime);
   private final ApiMetrics apiCounts = new ApiMetrics();
   private final Optional<Metrics> metrics;
-  private @Nullable StatusServer statusServer;
   private final NodeStateTracker state = new NodeStateTracker(System::nanoTime);
+
+  // The HTTP ports, which start() opens. Guarded by this.
+  private @Nullable StatusServer statusServer;
+  private @Nullable WebServices web;
 
   /// Creates a node from a configuration that was not read from a file.
   public Node(Configuration configuration) throws IOException {
@@ -123,10 +130,20 @@ public final class Node implements AutoCloseable {
   public Node(Configuration configuration, Optional<Path> file) throws IOException {
     this.startupConfig = configuration;
     this.configuration = configuration;
+    var options = new NodeOptions(configuration);
     dataDirectory = DataDirectory.lock(configuration.node().dataDirectory());
     var files = new ClusterFiles(dataDirectory.path());
     boolean isStandalone = files.isStandalone();
+    monitoring.addTaskFailures(timer::failures);
+    monitoring.addMetrics(new NodeMetrics(BuildInfo.version(), options.nodeName(), state::state));
+    monitoring.addMetrics(apiCounts);
+    monitoring.addProblem(() -> RecoveryWarnings.ofFencedLogs(files.fencedGroups()));
+    monitoring.addProblem(
+        () -> file.flatMap(path -> new BootstrapFiles(configuration, path).rootKeyWarning()));
+
     clock = new ClockMonitor(new ClockFile(files), InstantSource.system(), System::nanoTime);
+    monitoring.addProblem(clock::warning);
+
     var imageFile = configuration.zones().imageCache() ? dataDirectory.imageFile() : null;
     cache =
         isStandalone || imageFile == null
@@ -137,21 +154,26 @@ public final class Node implements AutoCloseable {
     served =
         new ServedZones(
             store, new Steering(configuration.cluster().region(), Thread::startVirtualThread));
+    timer.repeat("memory reclamation", RECLAIM_INTERVAL, RECLAIM_INTERVAL, store.epochs()::collect);
+
     loadStatus = new ZoneLoadStatus(store, served);
+    monitoring.addProblem(loadStatus::warning);
+
     totals = new ZoneTotals(served, loadStatus::failed);
+    monitoring.addMetrics(new ZoneMetrics(totals));
+
     signatures = new SignatureMonitor(served);
+    monitoring.addProblem(() -> signatures.check(clusterSettings(), Instant.now()));
+    monitoring.addMetrics(signatures);
+
     placeholders = new PlaceholderMonitor(served);
-    pools =
-        new PoolHealth(
-            configuration.cluster().region(),
-            dataDirectory.path().resolve(VERDICT_FILE),
-            served.steering().health(),
-            timer,
-            (node, reports) -> CheckRunners.create(configuration, node, reports, timer));
+    monitoring.addProblem(placeholders::check);
+
+    pools = newPoolHealth();
     if (isStandalone) {
-      pools.startStandalone(new NodeOptions(configuration).memberName());
+      pools.startStandalone(options.memberName());
     }
-    var options = new NodeOptions(configuration);
+
     statistics =
         new NodeStatistics(
             served, options.statisticsFile(dataDirectory.path()), options.statistics(), clock);
@@ -159,9 +181,16 @@ public final class Node implements AutoCloseable {
       statistics.markFirstStart();
     }
     statisticsJob = new StatisticsJob(statistics, timer);
+    monitoring.addMetrics(statisticsJob);
     registerStore(store);
-    timer.repeat("memory reclamation", RECLAIM_INTERVAL, RECLAIM_INTERVAL, store.epochs()::collect);
-    queries = new QueryServer(configuration, served, statistics.sink());
+
+    geo = newGeoDatabase();
+
+    queries = new QueryServer(configuration, served, statistics.sink(), monitoring);
+    certificates.watch(queries::certificates);
+    monitoring.addProblems(certificates::check);
+    monitoring.addMetrics(certificates);
+
     var zones = new ZoneStores(store, served, this::newStore, configuration.zones().imageCache());
     var context =
         new NodeContext(
@@ -173,6 +202,9 @@ public final class Node implements AutoCloseable {
             statistics,
             loadStatus,
             pools,
+            geo,
+            signatures,
+            monitoring,
             timer,
             clock,
             state::enter);
@@ -180,68 +212,52 @@ public final class Node implements AutoCloseable {
         isStandalone
             ? new StandaloneMode(context, cache)
             : new ClusterMode(context, this::onEvicted);
+
+    resources = new ResourceMonitor(MemoryMonitor.INSTANCE::report, context::diskReserveBytes);
+    monitoring.addProblems(resources::check);
+    monitoring.addMetrics(resources);
+
+    problems = new ProblemReporter(context, mode, logged);
+    monitoring.addMetrics(new ProblemMetrics(problems::problemsForMetrics));
+
+    MetricSource zeros = samples -> ZERO_WITHOUT_SERVICES.forEach(samples::addZeroIfAbsent);
+    metrics =
+        configuration.metrics().enabled()
+            ? Optional.of(new Metrics(List.of(monitoring, zeros)))
+            : Optional.empty();
+  }
+
+  private PoolHealth newPoolHealth() throws IOException {
+    var health =
+        new PoolHealth(
+            startupConfig.cluster().region(),
+            dataDirectory.path().resolve(VERDICT_FILE),
+            served.steering().health(),
+            timer,
+            (node, reports) -> CheckRunners.create(startupConfig, node, reports, timer));
+    monitoring.addProblems(health.drains()::warnings);
+    monitoring.addProblems(() -> health.report().warnings());
+    monitoring.addMetrics(health.drains());
+    monitoring.addMetrics(samples -> health.report().collect(samples));
+    return health;
+  }
+
+  private GeoDatabase newGeoDatabase() {
     var rules = served.steering().ruleTables();
-    geo =
+    var database =
         new GeoDatabase(
             GeoCache.in(dataDirectory.path()),
             rules::setLocations,
             // The first test spares most nodes the scan of all zones.
             () -> rules.mayNeedLocations() && served.needsLocations(),
             InstantSource.system());
-    problems = new ProblemReporter(context, mode, logged);
-    health = new HealthMonitor(context, mode, signatures, placeholders, geo, problems::update);
-    metrics =
-        configuration.metrics().enabled()
-            ? Optional.of(new Metrics(metricSources()))
-            : Optional.empty();
+    monitoring.addProblem(database::warning);
+    monitoring.addMetrics(database);
+    return database;
   }
 
-  private List<MetricSource> metricSources() {
-    var sources = new ArrayList<>(queries.metrics());
-    sources.add(apiCounts);
-    sources.add(signatures);
-    sources.add(samples -> pools.report().collect(samples));
-    sources.add(pools.drains());
-    sources.add(geo);
-    sources.add(new ProblemMetrics(problems::problemsForMetrics));
-    sources.add(statisticsJob);
-    sources.add(new HealthMetrics(health::snapshot));
-    sources.add(
-        new NodeMetrics(
-            BuildInfo.version(), new NodeOptions(startupConfig).nodeName(), state::state));
-    sources.add(new RelayMetrics(() -> mode.relaying().map(RelayEndpoints::counters)));
-    sources.add(
-        new ClusterMetrics(
-            () -> mode.cluster().flatMap(ClusterNode::summary),
-            () -> mode.cluster().flatMap(ClusterNode::edits)));
-    sources.add(
-        new BackupMetrics(
-            () -> mode.tasks().flatMap(ClusterTasks::backupSummary),
-            () -> mode.tasks().flatMap(ClusterTasks::backups).map(BackupScheduler::journals)));
-    sources.add(
-        new JobMetrics(() -> mode.tasks().map(tasks -> tasks.servers().jobs()).orElse(List.of())));
-    sources.add(
-        new TransferMetrics(
-            () -> mode.tasks().flatMap(tasks -> tasks.servers().secondarySummary()),
-            () ->
-                mode.tasks()
-                    .flatMap(tasks -> tasks.servers().refreshScheduler())
-                    .map(RefreshScheduler::counts)));
-
-    sources.add(
-        new GuardMetrics(
-            () -> mode.tasks().map(tasks -> tasks.servers().settings()), InstantSource.system()));
-    sources.add(
-        new ZoneMetrics(
-            totals,
-            () ->
-                mode.tasks()
-                    .map(tasks -> tasks.servers().signaturesValidSeconds())
-                    .orElse(OptionalLong.empty()),
-            () -> mode.tasks().map(tasks -> tasks.servers().dsMismatches()),
-            () -> mode.tasks().map(tasks -> tasks.servers().aliasFailures().size()).orElse(0),
-            () -> mode.cluster().flatMap(ClusterNode::isHsmAvailable)));
-    return sources;
+  private Settings clusterSettings() {
+    return mode.services().map(started -> started.cluster().settings()).orElse(Settings.EMPTY);
   }
 
   /// Creates the zone store of an additional placement group. Its zones are served together with
@@ -330,13 +346,24 @@ public final class Node implements AutoCloseable {
     mode.start();
     statisticsJob.startMaintenance();
     if (WebServices.areEnabled(startupConfig)) {
-      mode.tasks().orElseThrow().openWeb(apiCounts, () -> metrics.map(Metrics::text).orElse(""));
+      openWeb(mode.services().orElseThrow());
     }
     state.markListening();
     clock.start(timer);
-    health.start();
+    resources.start(timer);
+    timer.repeat(
+        "thread check", CarrierWatchdog.INTERVAL, CarrierWatchdog.INTERVAL, CarrierWatchdog::check);
     problems.start();
     ThreadPriorities.lowerAllButEventLoops(name);
+  }
+
+  /// Opens the HTTP API, the web page and the dyndns service.
+  private void openWeb(ClusterServices services) throws IOException {
+    var options = new NodeOptions(startupConfig, queries.certificate());
+    var opened = new WebServices(options, services.cluster(), services.admin());
+    web = opened;
+    certificates.watch(opened::certificates);
+    opened.open(apiCounts, () -> metrics.map(Metrics::text).orElse(""));
   }
 
   /// Shuts the node down and exits the process. Runs when the cluster has removed this node, or
@@ -403,11 +430,14 @@ public final class Node implements AutoCloseable {
   @Override
   public synchronized void close() throws IOException {
     var _ = state.beginShutdown();
-    health.close();
     problems.close();
     logged.detach();
-    mode.tasks().ifPresent(ClusterTasks::handOverStatistics);
+    mode.services()
+        .ifPresent(started -> new StatisticsHandover(started.cluster(), statistics).run());
     pools.close();
+    if (web != null) {
+      web.close();
+    }
     mode.leave();
     queries.drain();
     mode.close();

@@ -1,8 +1,7 @@
 package io.swarmdns.server.daemon;
 
-import io.swarmdns.admin.rpc.LocalNodeInfo;
-import io.swarmdns.backup.keys.PointSigner;
-import io.swarmdns.cluster.backup.keys.BackupSigners;
+import io.swarmdns.authority.client.ClientSockets;
+import io.swarmdns.authority.client.SystemSockets;
 import io.swarmdns.cluster.clock.ClockMonitor;
 import io.swarmdns.cluster.health.PoolHealth;
 import io.swarmdns.cluster.node.ClusterNode;
@@ -12,6 +11,8 @@ import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.raft.ratis.RatisLogOptions.DiskReserve;
 import io.swarmdns.server.config.Configuration;
+import io.swarmdns.server.geo.GeoDatabase;
+import io.swarmdns.server.warning.SignatureMonitor;
 import io.swarmdns.system.SharedTimer;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -33,11 +34,19 @@ record NodeContext(
     NodeStatistics statistics,
     ZoneLoadStatus loadStatus,
     PoolHealth pools,
+    GeoDatabase geo,
+    SignatureMonitor signatures,
+    Monitoring monitoring,
     SharedTimer timer,
     ClockMonitor clock,
     Consumer<NodeState> stateListener) {
   NodeOptions options() {
     return new NodeOptions(configuration, queries.certificate());
+  }
+
+  /// Returns the sockets for requests to other DNS servers.
+  ClientSockets sockets() {
+    return new SystemSockets(configuration.transfers().sourceAddresses());
   }
 
   /// The free disk space below which the node rejects changes.
@@ -50,31 +59,5 @@ record NodeContext(
     queries.expectHandlers();
     queries.certificate().follow(member.zoneKeys());
     pools.drains().follow(member.state());
-  }
-
-  /// @param member the cluster node, already opened
-  ClusterTasks tasks(ClusterNode member) {
-    return new ClusterTasks(
-        member,
-        files.dataDirectory(),
-        options(),
-        file,
-        loadStatus::update,
-        pools,
-        new AuthorityServices(
-            member,
-            zones.served(),
-            queries,
-            configuration.transfers().sourceAddresses(),
-            CheckRunners.resolver(configuration),
-            pools.view()),
-        new LocalNodeInfo(
-            options()::webUrl,
-            new ServedCertificates(options())::trustByService,
-            queries::count,
-            () -> BackupSigners.of(member.trust().identity()).map(PointSigner::keys),
-            this::diskReserveBytes,
-            configuration.bootstrap().plan(),
-            statistics));
   }
 }

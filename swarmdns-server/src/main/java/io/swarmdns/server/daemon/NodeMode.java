@@ -1,7 +1,6 @@
 package io.swarmdns.server.daemon;
 
 import io.swarmdns.cluster.node.ClusterNode;
-import io.swarmdns.cluster.relay.RelayEndpoints;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -24,12 +23,8 @@ interface NodeMode extends AutoCloseable {
   /// Returns the cluster node; empty on a standalone node that has not needed a replicated log yet.
   Optional<ClusterNode> cluster();
 
-  /// Returns the node's cluster tasks; empty until they have started.
-  Optional<ClusterTasks> tasks();
-
-  /// Returns the endpoints that relay queries to and from other nodes; empty if the node does not
-  /// relay.
-  Optional<RelayEndpoints> relaying();
+  /// Returns the services that need the replicated log; empty until they have started.
+  Optional<ClusterServices> services();
 
   /// Stops making changes and announces to the other nodes that this node is leaving. The node
   /// still answers queries.

@@ -3,7 +3,6 @@ package io.swarmdns.server.daemon;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemList;
 import io.swarmdns.cluster.node.ClusterContext;
-import io.swarmdns.cluster.node.ClusterHealth;
 import io.swarmdns.proto.ClusterProblem;
 import io.swarmdns.proto.NodeTrouble;
 import io.swarmdns.server.log.ProblemAppender;
@@ -17,36 +16,39 @@ import java.util.List;
 import java.util.Optional;
 
 /// Logs and gossips this node's problems, and exports the cluster's problems as a metric. It has
-/// its own thread, so that it can report a hung timer or [HealthMonitor]. Thread-safe.
+/// its own thread, so that it can report a hung timer or check. Thread-safe.
 final class ProblemReporter implements AutoCloseable {
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
   private static final Duration INTERVAL = Duration.ofSeconds(10);
 
   /// Bounds the error of the start times of problems that are derived on request.
   private static final Duration DERIVATION_INTERVAL = Duration.ofMinutes(1);
 
-  private final NodeContext context;
+  private final Monitoring monitoring;
   private final NodeMode mode;
   private final ProblemAppender logged;
   private final SharedTimer timer;
   private final RestartCheck restart;
   private final Thread thread = Thread.ofVirtual().name("problem-reporter").unstarted(this::run);
   private final WarningTracker tracker = new WarningTracker();
-  private volatile List<Problem> health = List.of();
+  private volatile List<Problem> checked = List.of();
   private volatile List<NodeTrouble> own = List.of();
 
   ProblemReporter(NodeContext context, NodeMode mode, ProblemAppender logged) {
     this.logged = logged;
-    this.context = context;
+    monitoring = context.monitoring();
     this.mode = mode;
     timer = context.timer().child();
     restart = new RestartCheck(context, this::cluster);
   }
 
   private Optional<ClusterContext> cluster() {
-    return mode.tasks().flatMap(ClusterTasks::view).map(ClusterHealth::context);
+    return mode.services().map(ClusterServices::cluster);
   }
 
   void start() {
+    timer.repeatOn(
+        "problem check", Thread::startVirtualThread, CHECK_INTERVAL, CHECK_INTERVAL, this::check);
     timer
         .repeatOn(
             "restart check",
@@ -64,9 +66,8 @@ final class ProblemReporter implements AutoCloseable {
     thread.start();
   }
 
-  /// Replaces the warnings of the [HealthMonitor].
-  void update(List<Problem> warnings) {
-    health = warnings;
+  private void check() {
+    checked = monitoring.check();
     publish();
   }
 
@@ -83,20 +84,16 @@ final class ProblemReporter implements AutoCloseable {
   }
 
   private synchronized void publish() {
-    var warnings = new ArrayList<>(health);
+    var warnings = new ArrayList<>(checked);
     restart.warning().ifPresent(warnings::add);
-    mode.tasks().map(ClusterTasks::vaultWarnings).ifPresent(warnings::addAll);
     warnings.addAll(logged.warnings());
-    var failures = new ArrayList<>(timer.failures());
-    failures.addAll(context.queries().failures());
-    mode.tasks().map(ClusterTasks::failures).ifPresent(failures::addAll);
-    failures.forEach(failure -> warnings.add(Problem.of(failure)));
+    warnings.addAll(monitoring.failures());
     own = tracker.update(warnings, Instant.now());
     cluster().ifPresent(running -> running.peers().publishWarnings(own));
   }
 
   private List<ClusterProblem> problems() {
-    return mode.tasks().flatMap(ClusterTasks::problems).orElseGet(this::ownProblems);
+    return mode.services().map(started -> started.admin().problems()).orElseGet(this::ownProblems);
   }
 
   private List<ClusterProblem> ownProblems() {

@@ -3,7 +3,6 @@ package io.swarmdns.server.daemon;
 import io.swarmdns.cluster.request.RequestDispatcher;
 import io.swarmdns.cluster.request.RequestDispatcher.Handlers;
 import io.swarmdns.cluster.request.RequestMetrics;
-import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.dnstap.Dnstap;
 import io.swarmdns.server.metrics.EngineCounters;
@@ -61,7 +60,8 @@ final class QueryServer implements AutoCloseable {
   private volatile @Nullable Handlers handlers;
 
   /// @throws IOException if the cookie secret file is unreadable or invalid
-  QueryServer(Configuration configuration, ServedZones served, TrafficSink traffic)
+  QueryServer(
+      Configuration configuration, ServedZones served, TrafficSink traffic, Monitoring monitoring)
       throws IOException {
     this.configuration = configuration;
     settingsFactory = new ResponderSettingsFactory(configuration);
@@ -88,22 +88,15 @@ final class QueryServer implements AutoCloseable {
             counters,
             () -> queryLog.tap().and(topQueries.tap()),
             traffic);
+
+    var frontendMetrics = new FrontendMetrics(this::frontendCounters);
+    monitoring.addProblems(new TrafficWarnings(counters, frontendMetrics)::check);
+    monitoring.addTaskFailures(this::failures);
+    List.of(new EngineMetrics(counters), frontendMetrics, queryLog, dnstap, requestCounts)
+        .forEach(monitoring::addMetrics);
   }
 
-  List<MetricSource> metrics() {
-    return List.of(
-        new EngineMetrics(counters),
-        new FrontendMetrics(this::frontendCounters),
-        queryLog,
-        dnstap,
-        requestCounts);
-  }
-
-  TrafficWarnings warnings() {
-    return new TrafficWarnings(counters, new FrontendMetrics(this::frontendCounters));
-  }
-
-  List<TaskFailure> failures() {
+  private List<TaskFailure> failures() {
     return Stream.of(
             queryLog.failure(),
             dnstap.failure(),

@@ -3,7 +3,6 @@ package io.swarmdns.server.daemon;
 import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.cluster.node.ClusterFounder;
 import io.swarmdns.cluster.node.ClusterNode;
-import io.swarmdns.cluster.relay.RelayEndpoints;
 import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.peer.channel.ActivationSocket;
 import io.swarmdns.server.zones.LoadReport;
@@ -43,7 +42,7 @@ final class StandaloneMode implements NodeMode {
   private final NodeContext context;
   private final ZoneDirectory directory;
   private volatile @Nullable ClusterNode cluster;
-  private volatile @Nullable ClusterTasks tasks;
+  private volatile @Nullable ClusterServices services;
   private @Nullable ActivationSocket activationSocket;
 
   /// @param cache stores the images of the loaded zones across restarts
@@ -88,9 +87,9 @@ final class StandaloneMode implements NodeMode {
   }
 
   private void awaitFirstCall(Path socket) {
-    var services = socket.resolveSibling("." + socket.getFileName() + ".node");
+    var serviceSocket = socket.resolveSibling("." + socket.getFileName() + ".node");
     try {
-      activationSocket = ActivationSocket.listen(socket, () -> startClusterNode(services));
+      activationSocket = ActivationSocket.listen(socket, () -> startClusterNode(serviceSocket));
     } catch (IOException e) {
       LOG.warn(
           ProblemMarkers.UNTIL_RESTART,
@@ -136,16 +135,16 @@ final class StandaloneMode implements NodeMode {
     node.state().setZoneFiles(new GroupContents.ZoneFiles(node.name(), directory::hasRead));
     node.state().setZoneFileInventory(directory::inventory);
     context.prepareFor(node);
-    var newTasks = context.tasks(node);
+    ClusterServices started;
     try {
       node.open();
-      newTasks.start(Optional.empty());
+      started = new ClusterServices(context, node, Optional.empty());
     } catch (IOException | RuntimeException e) {
       node.close();
       throw e;
     }
     cluster = node;
-    tasks = newTasks;
+    services = started;
     ThreadPriorities.lowerAllButEventLoops(options.nodeName());
     if (isFounding) {
       awaitFounding(ready);
@@ -201,13 +200,8 @@ final class StandaloneMode implements NodeMode {
   }
 
   @Override
-  public Optional<ClusterTasks> tasks() {
-    return Optional.ofNullable(tasks);
-  }
-
-  @Override
-  public Optional<RelayEndpoints> relaying() {
-    return Optional.empty();
+  public Optional<ClusterServices> services() {
+    return Optional.ofNullable(services);
   }
 
   @Override
@@ -215,7 +209,7 @@ final class StandaloneMode implements NodeMode {
     if (activationSocket != null) {
       activationSocket.close();
     }
-    tasks().ifPresent(ClusterTasks::close);
+    services().ifPresent(ClusterServices::close);
     cluster().ifPresent(ClusterNode::leave);
   }
 

@@ -5,18 +5,15 @@ import io.swarmdns.cluster.status.JournalSummary;
 import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSamples;
 import io.swarmdns.cluster.status.MetricSource;
-import java.util.Optional;
 import java.util.function.Supplier;
 
-/// The metrics of backups and of their journals. A node without a replicated log does not export
-/// these metrics.
-public record BackupMetrics(
-    Supplier<Optional<BackupSummary>> backups, Supplier<Optional<JournalSummary>> journals)
+/// The metrics of backups and of their journals.
+public record BackupMetrics(Supplier<BackupSummary> backups, Supplier<JournalSummary> journals)
     implements MetricSource {
   @Override
   public void collect(MetricSamples samples) {
-    backups.get().ifPresent(now -> collect(samples, now));
-    journals.get().ifPresent(now -> collect(samples, now));
+    collect(samples, backups.get());
+    collect(samples, journals.get());
   }
 
   private static void collect(MetricSamples samples, BackupSummary now) {

@@ -6,17 +6,14 @@ import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSamples;
 import io.swarmdns.cluster.status.MetricSource;
 import java.time.InstantSource;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /// The metrics of the change guards.
-///
-/// @param settings supplies empty before the node has started
-public record GuardMetrics(Supplier<Optional<Settings>> settings, InstantSource clock)
+public record GuardMetrics(Supplier<Settings> settings, InstantSource clock)
     implements MetricSource {
   @Override
   public void collect(MetricSamples samples) {
-    var warnings = new GuardWarnings(settings.get().orElse(Settings.EMPTY), clock.millis());
+    var warnings = new GuardWarnings(settings.get(), clock.millis());
     samples.add(Metric.GUARD_REFUSALS, warnings.refusals().count());
     samples.add(Metric.TRANSFERS_HELD, warnings.heldTransfers().count());
   }

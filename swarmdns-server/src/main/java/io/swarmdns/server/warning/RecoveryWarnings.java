@@ -2,13 +2,24 @@ package io.swarmdns.server.warning;
 
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.cluster.node.ClusterNode;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /// Warnings about cloned disks, and about changes that a disk rollback or a recovery has lost.
 public final class RecoveryWarnings {
   private RecoveryWarnings() {}
+
+  /// Returns the problems that recoveries, copied disks and lost changes have caused on a node.
+  public static List<Problem> of(ClusterNode node) {
+    var problems = new ArrayList<>(node.secondCluster());
+    node.exportFailure().map(RecoveryWarnings::ofExportFailure).ifPresent(problems::add);
+    node.recentDuplicate().map(RecoveryWarnings::ofDuplicate).ifPresent(problems::add);
+    ofLostChanges(node.lostChanges()).ifPresent(problems::add);
+    return problems;
+  }
 
   /// @param address the address of a second process that has authenticated as this node
   public static Problem ofDuplicate(String address) {

@@ -12,6 +12,8 @@ import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.leader.EditCounts;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.problem.ProblemList;
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.xfrin.UnconfirmedZone;
 import io.swarmdns.cluster.health.KnownPool;
 import io.swarmdns.cluster.health.NodeDrains;
 import io.swarmdns.cluster.health.PoolReport;
@@ -22,12 +24,13 @@ import io.swarmdns.cluster.stats.StatisticsJob;
 import io.swarmdns.cluster.stats.StatisticsOptions;
 import io.swarmdns.cluster.status.BackupSummary;
 import io.swarmdns.cluster.status.ClusterSummary;
-import io.swarmdns.cluster.status.HealthSnapshot;
+import io.swarmdns.cluster.status.EarlyWarnings;
 import io.swarmdns.cluster.status.JournalSummary;
 import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.cluster.status.RelayMetrics;
+import io.swarmdns.proto.MemoryReport;
 import io.swarmdns.routing.relay.PeerPheromone;
 import io.swarmdns.routing.relay.RelayCounters;
 import io.swarmdns.routing.relay.RelayServiceCounters;
@@ -37,8 +40,11 @@ import io.swarmdns.server.geo.GeoDatabase;
 import io.swarmdns.server.querylog.QueryLog;
 import io.swarmdns.server.status.ClusterReadiness;
 import io.swarmdns.server.status.NodeStatus;
+import io.swarmdns.server.warning.ResourceMonitor;
 import io.swarmdns.server.warning.SignatureMonitorTest;
+import io.swarmdns.server.warning.TlsCertificateMonitor;
 import io.swarmdns.system.SharedTimer;
+import io.swarmdns.system.pki.CertificateValidity;
 import io.swarmdns.testkit.geo.MmdbWriter;
 import io.swarmdns.transport.core.FrontendCounters;
 import io.swarmdns.zone.answer.AnswerKind;
@@ -118,21 +124,20 @@ class MetricsTest {
           OptionalLong.of(86_400),
           1,
           0);
-  private final HealthSnapshot health =
-      new HealthSnapshot(
-          Map.of("tls", Duration.ofDays(1)),
-          1,
-          Map.of("primary", Duration.ofSeconds(-5)),
-          1,
-          1L << 30,
-          Optional.of(0.25),
+  private final UnconfirmedZone expiredZone =
+      new UnconfirmedZone(
+          ZoneId.parse("example.org."), "timeout", Optional.of(Instant.EPOCH.minusSeconds(5)));
+  private final EarlyWarnings earlyWarnings =
+      new EarlyWarnings(
+          Map.of("node", Duration.ofDays(30)),
+          Optional.of(Duration.ofHours(1)),
           0,
           Optional.of(
-              new HealthSnapshot.Cluster(
+              new EarlyWarnings.Cluster(
                   Map.of("n2", false),
                   Map.of("n3", Duration.ofMillis(-250)),
                   3,
-                  List.of(new HealthSnapshot.LeaderlessGroup(2, "n1,n2", "7534")))));
+                  List.of(new EarlyWarnings.LeaderlessGroup(2, "n1,n2", "7534")))));
   private final RelayMetrics.Counters relaying =
       new RelayMetrics.Counters(
           new RelayCounters(),
@@ -144,35 +149,45 @@ class MetricsTest {
               new EngineMetrics(counters),
               new FrontendMetrics(() -> List.of(new FrontendCounters(), new FrontendCounters())),
               requests,
-              new ZoneMetrics(
-                  () -> zones,
-                  () -> OptionalLong.of(700_000),
-                  () -> Optional.of(2L),
-                  () -> 1,
-                  () -> Optional.of(false)),
+              new ZoneMetrics(() -> zones),
+              new SigningMetrics(
+                  () -> OptionalLong.of(700_000), () -> Settings.EMPTY, () -> Optional.of(false)),
+              samples -> samples.addZeroIfAbsent(Metric.ALIAS_FAILURES),
               SignatureMonitorTest.withOneZone(),
               new ProblemMetrics(() ->
                   new ProblemList().update(List.of(ProblemKind.NO_BACKUPS.warning("none")), 1)),
               new NodeMetrics("1.2.3", "ns1", () -> NodeState.READY),
-              new RelayMetrics(() -> Optional.of(relaying)),
+              new RelayMetrics(() -> relaying),
               new ClusterMetrics(() -> Optional.of(cluster), () -> Optional.of(new EditCounts())),
-              new BackupMetrics(
-                  () -> Optional.of(backups),
-                  () -> Optional.of(new JournalSummary(2_500, 4711, 1))),
+              new BackupMetrics(() -> backups, () -> new JournalSummary(2_500, 4711, 1)),
               new JobMetrics(() ->
                   List.of(new JobScheduler.JobStatus("signing", Optional.of(Duration.ZERO), 2, 0))),
               new RequestMetrics(),
-              new GuardMetrics(Optional::empty, InstantSource.system()),
-              new HealthMetrics(() -> health),
-              new TransferMetrics(
-                  () -> Optional.of(new SecondarySummary(1, 17, 2, 100, 3, Optional.empty())),
-                  () -> Optional.of(Map.of())),
+              new GuardMetrics(() -> Settings.EMPTY, InstantSource.system()),
+              new EarlyWarningMetrics(() -> earlyWarnings),
+              overdueCertificate(),
+              new ResourceMonitor(
+                  () ->
+                      Optional.of(
+                          MemoryReport.newBuilder().setLimitBytes(400).setFreeBytes(100).build()),
+                  () -> 1L << 29),
+              new SecondaryMetrics(() -> new SecondarySummary(1, 17, 2, 100, 3, Optional.empty())),
+              new RefreshMetrics(Map::of, () -> List.of(expiredZone), () -> Instant.EPOCH),
               poolWithOneTarget(),
               oneDrain(),
               loadedGeoDatabase(),
               new Dnstap("n1", Map.of()),
               statistics(),
               new QueryLog()));
+
+  private static TlsCertificateMonitor overdueCertificate() {
+    var monitor = new TlsCertificateMonitor(() -> Instant.EPOCH);
+    var validity =
+        new CertificateValidity(
+            Instant.EPOCH.minus(Duration.ofDays(89)), Instant.EPOCH.plus(Duration.ofDays(1)));
+    monitor.watch(() -> List.of(validity));
+    return monitor;
+  }
 
   private static GeoDatabase loadedGeoDatabase() {
     try {

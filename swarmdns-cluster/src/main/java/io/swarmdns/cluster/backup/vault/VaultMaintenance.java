@@ -115,7 +115,7 @@ public final class VaultMaintenance {
   }
 
   /// Returns the result of the last maintenance run.
-  public VaultMaintenanceResult health() {
+  public VaultMaintenanceResult lastResult() {
     return health;
   }
 

@@ -1,29 +1,25 @@
 package io.swarmdns.server.metrics;
 
-import io.swarmdns.cluster.status.HealthSnapshot;
+import io.swarmdns.cluster.status.EarlyWarnings;
 import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSamples;
 import io.swarmdns.cluster.status.MetricSource;
 import java.util.function.Supplier;
 
-/// Exports the [HealthSnapshot] as metrics, such as the time until certificates and zones expire.
-public record HealthMetrics(Supplier<HealthSnapshot> snapshot) implements MetricSource {
+/// Exports the [EarlyWarnings] as metrics, such as the time until certificates and zones expire.
+public record EarlyWarningMetrics(Supplier<EarlyWarnings> snapshot) implements MetricSource {
   @Override
   public void collect(MetricSamples samples) {
     var now = snapshot.get();
     now.certificates()
         .forEach((use, left) -> samples.add(Metric.CERTIFICATE_EXPIRY, left.toSeconds(), use));
-    now.zoneExpiries()
-        .forEach((without, left) -> samples.add(Metric.ZONE_EXPIRY, left.toSeconds(), without));
-    samples.add(Metric.CERTIFICATES_OVERDUE, now.certificatesOverdue());
-    samples.add(Metric.ZONES_UNCONFIRMED, now.zonesUnconfirmed());
-    samples.add(Metric.SWARM_DISK_WARNING, now.diskWarningBytes());
-    now.memorySpareRatio().ifPresent(ratio -> samples.addFraction(Metric.MEMORY_SPARE, ratio));
+    now.expiryWithoutLeader()
+        .ifPresent(left -> samples.add(Metric.ZONE_EXPIRY, left.toSeconds(), "leader"));
     samples.add(Metric.SWARM_EDITORS_STALLED, now.editorsStalled());
     now.cluster().ifPresent(cluster -> collect(samples, cluster));
   }
 
-  private static void collect(MetricSamples samples, HealthSnapshot.Cluster cluster) {
+  private static void collect(MetricSamples samples, EarlyWarnings.Cluster cluster) {
     cluster
         .alive()
         .forEach((node, isAlive) -> samples.add(Metric.SWARM_NODE_UP, isAlive ? 1 : 0, node));

@@ -10,7 +10,7 @@ import io.swarmdns.authority.state.ChangeSources;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.cluster.clock.ClockSkewMonitor;
 import io.swarmdns.cluster.status.ClusterSummary;
-import io.swarmdns.cluster.status.HealthSnapshot;
+import io.swarmdns.cluster.status.EarlyWarnings;
 import io.swarmdns.proto.HistoryRecord.Source;
 import io.swarmdns.raft.log.WriteDelay;
 import io.swarmdns.zone.name.ZoneId;
@@ -25,10 +25,16 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Collects this node's view of the cluster's health, for warnings and metrics. Thread-safe.
-public record ClusterHealth(ClusterContext context, ClockSkewMonitor clocks) {
-  /// Returns the current health of the cluster, or empty on a standalone node.
-  public Optional<HealthSnapshot.Cluster> snapshot() {
+/// Collects this node's view of the cluster, for problems and metrics. Thread-safe.
+public record ClusterMonitor(ClusterContext context, ClockSkewMonitor clocks) {
+  public EarlyWarnings earlyWarnings() {
+    var now = Instant.now();
+    var certificates = new TreeMap<String, Duration>();
+    certificateExpiries().forEach((use, end) -> certificates.put(use, Duration.between(now, end)));
+    return new EarlyWarnings(certificates, expiryWithoutLeader(), stalledEditors(), redundancy());
+  }
+
+  private Optional<EarlyWarnings.Cluster> redundancy() {
     if (context.options().isStandalone()) {
       return Optional.empty();
     }
@@ -39,16 +45,16 @@ public record ClusterHealth(ClusterContext context, ClockSkewMonitor clocks) {
             .limit(ClusterSummary.NODES_MAX)
             .collect(Collectors.toMap(node -> node, context.peers()::isAlive));
     return Optional.of(
-        new HealthSnapshot.Cluster(
+        new EarlyWarnings.Cluster(
             heard, clocks.last().offsets(), settings.wantedVoters(), leaderless(settings)));
   }
 
-  private List<HealthSnapshot.LeaderlessGroup> leaderless(Settings settings) {
-    var groups = new ArrayList<HealthSnapshot.LeaderlessGroup>();
+  private List<EarlyWarnings.LeaderlessGroup> leaderless(Settings settings) {
+    var groups = new ArrayList<EarlyWarnings.LeaderlessGroup>();
     var log = context.log().status();
     if (!log.hasLeaderContact()) {
       groups.add(
-          new HealthSnapshot.LeaderlessGroup(
+          new EarlyWarnings.LeaderlessGroup(
               0,
               String.join(",", PeerIds.voters(log)),
               Integer.toString(context.options().logPort(0))));
@@ -56,7 +62,7 @@ public record ClusterHealth(ClusterContext context, ClockSkewMonitor clocks) {
     for (var quorum : GroupQuorum.all(settings, context.peers()::holder)) {
       if (quorum.isLeaderless()) {
         groups.add(
-            new HealthSnapshot.LeaderlessGroup(
+            new EarlyWarnings.LeaderlessGroup(
                 quorum.group(), String.join(",", quorum.voters()), quorum.ports()));
       }
     }
@@ -64,7 +70,7 @@ public record ClusterHealth(ClusterContext context, ClockSkewMonitor clocks) {
   }
 
   /// Returns the number of placement groups in which this node's editor makes no progress.
-  public int stalledEditors() {
+  private int stalledEditors() {
     return (int) localGroups().filter(group -> group.editorStalled().getAsBoolean()).count();
   }
 
@@ -133,7 +139,7 @@ public record ClusterHealth(ClusterContext context, ClockSkewMonitor clocks) {
 
   /// Returns the time until the first zone expires in any local group that has no contact with a
   /// leader.
-  public Optional<Duration> expiryWithoutLeader() {
+  private Optional<Duration> expiryWithoutLeader() {
     return localGroups()
         .map(GroupContext::store)
         .filter(store -> store.silentSeconds() > 0)
