@@ -4,14 +4,12 @@ import io.swarmdns.admin.AdminService;
 import io.swarmdns.authority.alias.AliasJob;
 import io.swarmdns.authority.alias.AliasLookups;
 import io.swarmdns.authority.alias.CheckedHosts;
+import io.swarmdns.authority.dnssec.KnownDs;
 import io.swarmdns.authority.dnssec.jobs.SigningScheduler;
 import io.swarmdns.authority.jobs.GroupEvents;
 import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.jobs.ZoneLocks;
-/// Connects a node to its cluster, and starts everything that needs the replicated log. The
-/// constructor lists these services in the order of their start; a new background job belongs in
-/// one of its steps. A standalone node has the same services, as a cluster of one. Thread-safe.
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.ptr.PtrJob;
 import io.swarmdns.authority.steer.DrainExpiryJob;
@@ -47,6 +45,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
+/// Connects a node to its cluster, and starts everything that needs the replicated log. The
+/// constructor lists these services in the order of their start; a new background job belongs in
+/// one of its steps. A standalone node has the same services, as a cluster of one. Thread-safe.
 final class ClusterServices {
   private static final Duration CREDIT_INTERVAL = Duration.ofSeconds(3);
   private static final Duration METADATA_INTERVAL = Duration.ofSeconds(5);
@@ -136,7 +137,10 @@ final class ClusterServices {
     signing.start();
     monitoring.addProblem(node::hsmWarning);
     monitoring.addMetrics(
-        new SigningMetrics(signing::secondsValid, cluster::settings, node::isHsmAvailable));
+        new SigningMetrics(
+            signing::secondsValid,
+            () -> KnownDs.brokenCount(cluster.settings()),
+            node::isHsmAvailable));
   }
 
   /// Starts the jobs that derive records from pools, from ALIAS targets and from other zones.

@@ -4,8 +4,6 @@ import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.cluster.status.MetricSamples;
 import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.system.TaskFailure;
-/// The sources of a node's problems and metrics. Each component is registered here where it is
-/// constructed. The [ProblemReporter] and the metrics endpoint read the sources. Thread-safe.
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -13,6 +11,8 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
+/// The sources of a node's problems and metrics. Each component is registered here where it is
+/// constructed. The [ProblemReporter] and the metrics endpoint read the sources. Thread-safe.
 final class Monitoring implements MetricSource {
   private final List<Supplier<List<Problem>>> checks = new CopyOnWriteArrayList<>();
   private final List<Supplier<List<Problem>>> failures = new CopyOnWriteArrayList<>();

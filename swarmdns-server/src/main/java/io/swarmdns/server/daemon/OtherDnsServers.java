@@ -7,10 +7,10 @@ import io.swarmdns.authority.client.TransferLimits;
 import io.swarmdns.authority.dnssec.DnskeyCheck;
 import io.swarmdns.authority.dnssec.ParentZones;
 import io.swarmdns.authority.submit.ZoneLocator;
-/// Creates the clients with which a node queries other DNS servers.
 import io.swarmdns.cluster.node.ClusterContext;
 import java.util.Optional;
 
+/// Creates the clients with which a node queries other DNS servers.
 record OtherDnsServers(ClusterContext cluster, ClientSockets sockets) {
   DnsClient client() {
     return new DnsClient(TransferLimits.DEFAULT, sockets, cluster.clock(), cluster.random());

@@ -18,15 +18,15 @@ import io.swarmdns.cluster.request.DnsRequestHandler;
 import io.swarmdns.cluster.request.ForwardedRequestService;
 import io.swarmdns.cluster.request.TransferProxyService;
 import io.swarmdns.zone.name.ZoneId;
-/// The gRPC services that a node offers on its peer port, besides those of the [ClusterNode]. The
-/// port opens before the node's jobs exist, so three services find them only after [#connect].
-/// Thread-safe.
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
+/// The gRPC services that a node offers on its peer port, besides those of the [ClusterNode]. The
+/// port opens before the node's jobs exist, so three services find them only after [#connect].
+/// Thread-safe.
 final class PeerServices {
   private record Jobs(TransferServices transfers, AliasJob aliases) {}
 

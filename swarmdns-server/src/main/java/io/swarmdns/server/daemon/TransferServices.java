@@ -7,10 +7,6 @@ import io.swarmdns.authority.notify.InheritedSerialJob;
 import io.swarmdns.authority.notify.NotifyService;
 import io.swarmdns.authority.notify.SecondaryState;
 import io.swarmdns.authority.submit.ZoneLocator;
-/// Starts a node's exchanges with other DNS servers: it refreshes zones from primary servers,
-/// synchronizes catalog zones, notifies secondary servers, and handles AXFR, IXFR, NOTIFY, UPDATE
-// and
-/// TSIG-signed queries. Thread-safe.
 import io.swarmdns.authority.xfrin.AutoPrimaries;
 import io.swarmdns.authority.xfrin.RefreshScheduler;
 import io.swarmdns.authority.xfrout.IxfrSource;
@@ -29,6 +25,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 
+/// Starts a node's exchanges with other DNS servers: it refreshes zones from primary servers,
+/// synchronizes catalog zones, notifies secondary servers, and handles AXFR, IXFR, NOTIFY, UPDATE
+/// and TSIG-signed queries. Thread-safe.
 final class TransferServices {
   /// A secondary server counts as lagging if it has not transferred a change within this time.
   private static final long BEHIND_MILLIS_MIN = 60_000;

@@ -2,10 +2,6 @@ package io.swarmdns.server.metrics;
 
 import io.swarmdns.authority.xfrin.RefreshResult;
 import io.swarmdns.authority.xfrin.UnconfirmedZone;
-/// The metrics of the zones that this node refreshes from primary servers.
-///
-/// @param refreshes the number of SOA refreshes, by result
-/// @param unconfirmed the zones whose last refresh has failed
 import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSamples;
 import io.swarmdns.cluster.status.MetricSource;
@@ -16,6 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
+/// The metrics of the zones that this node refreshes from primary servers.
+///
+/// @param refreshes the number of SOA refreshes, by result
+/// @param unconfirmed the zones whose last refresh has failed
 public record RefreshMetrics(
     Supplier<Map<RefreshResult, Long>> refreshes,
     Supplier<List<UnconfirmedZone>> unconfirmed,

@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-/// Watches the processor time, the Java heap and the memory limit of this process. Thread-safe, but
-/// [#check] must not run concurrently with itself.
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
+/// Watches the processor time, the Java heap and the memory limit of this process. Thread-safe, but
+/// [#check] must not run concurrently with itself.
 public final class ResourceMonitor implements MetricSource {
   private static final int HEAP_SAMPLES = 24;
   private static final Duration MEMORY_WARNING_HOLD = Duration.ofMinutes(1);

@@ -14,10 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
-/// Watches the expiry of the TLS certificates that the node presents to DNS and HTTP clients.
-/// Thread-safe.
 import java.util.stream.Stream;
 
+/// Watches the expiry of the TLS certificates that the node presents to DNS and HTTP clients.
+/// Thread-safe.
 public final class TlsCertificateMonitor implements MetricSource {
   private static final String PURPOSE = "tls";
 

@@ -150,8 +150,7 @@ class MetricsTest {
               new FrontendMetrics(() -> List.of(new FrontendCounters(), new FrontendCounters())),
               requests,
               new ZoneMetrics(() -> zones),
-              new SigningMetrics(
-                  () -> OptionalLong.of(700_000), () -> Settings.EMPTY, () -> Optional.of(false)),
+              new SigningMetrics(() -> OptionalLong.of(700_000), () -> 2, () -> Optional.of(false)),
               samples -> samples.addZeroIfAbsent(Metric.ALIAS_FAILURES),
               SignatureMonitorTest.withOneZone(),
               new ProblemMetrics(() ->
