@@ -78,6 +78,7 @@ final class ClusterServices {
 
     var clocks = startClockComparison();
     clusterMonitor = new ClusterMonitor(cluster, clocks);
+    watchClusterNode();
     var vaults = backups.start(cluster, monitoring);
     follower = followZoneFiles();
     var jobs = startJobScheduler();
@@ -91,11 +92,10 @@ final class ClusterServices {
 
     admin = AdminServiceFactory.start(local, others, vaults, transfers, aliases, jobs, clocks);
     joining.openControl(AdminServiceFactory.controlServices(admin, local.statistics(), cluster));
+    local.monitoring().addAll(monitoring);
 
     timer = local.timer().child();
     startReportsToPeers();
-    watchClusterNode();
-    local.monitoring().addAll(monitoring);
   }
 
   private ClockSkewMonitor startClockComparison() {

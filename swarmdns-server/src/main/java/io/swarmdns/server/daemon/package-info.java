@@ -1,5 +1,5 @@
-/// Starts, reloads and stops the daemon. Start reading at [Node]: its constructor creates and
-/// connects all other components.
+/// Starts, reloads and stops the daemon. Start reading at the constructors of [Node] and
+/// [ClusterServices], which create and connect all other components.
 @NullMarked
 package io.swarmdns.server.daemon;
 
