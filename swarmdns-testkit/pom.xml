@@ -21,6 +21,10 @@
   <dependencies>
     <dependency>
       <groupId>io.swarmdns</groupId>
+      <artifactId>swarmdns-system</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.swarmdns</groupId>
       <artifactId>swarmdns-zone</artifactId>
     </dependency>
     <dependency>

@@ -9,6 +9,7 @@ import io.swarmdns.proto.PlacedGroup;
 import io.swarmdns.proto.PrimarySource;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.testkit.time.AlwaysTrustedClock;
 import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.zone.name.ZoneId;
 import java.nio.file.Path;
@@ -50,7 +51,7 @@ class NotifyForwardingTest {
                 return Optional.empty();
               },
               client,
-              client.clock()::instant);
+              new AlwaysTrustedClock(client.clock()));
       scheduler.start();
 
       scheduler.requestRefresh(ZoneId.ofOrigin("late.example."));

@@ -1,8 +1,11 @@
 package io.swarmdns.server;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
+import static com.tngtech.archunit.lang.conditions.ArchConditions.be;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static java.util.Map.entry;
@@ -11,6 +14,10 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.swarmdns.backup.vault.Retention;
+import io.swarmdns.cluster.clock.ClockMonitor;
+import io.swarmdns.system.NodeClock;
+import io.swarmdns.system.TrustedTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -131,6 +138,42 @@ class ArchitectureTest {
                                 .getFullName()
                                 .contains("(io.swarmdns.zone.name.DomainName"))))
         .check(CLASSES);
+  }
+
+  /// Any implementation of `NodeClock` could declare a wrong time as trusted.
+  @Test
+  void onlyTheClockMonitorCreatesTrustedTimes() {
+    classes()
+        .that()
+        .areAssignableTo(NodeClock.class)
+        .and()
+        .resideOutsideOfPackage("io.swarmdns.testkit..")
+        .should(be(belongToAnyOf(NodeClock.class, ClockMonitor.class)))
+        .check(WITH_COMMAND_LINE);
+    noClasses()
+        .that()
+        .doNotBelongToAnyOf(NodeClock.class)
+        .should()
+        .callConstructor(TrustedTime.class, long.class)
+        .check(WITH_COMMAND_LINE);
+  }
+
+  /// The released API of quantumbackup takes the time as a plain number.
+  @Test
+  void backupsExpireOnlyByATrustedTime() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage("io.swarmdns.backup..")
+        .and()
+        .doNotHaveSimpleName("BackupExpiry")
+        .should()
+        .accessTargetWhere(
+            DescribedPredicate.<JavaAccess<?>>describe(
+                "the target is Retention.look",
+                access ->
+                    access.getTargetOwner().isEquivalentTo(Retention.class)
+                        && access.getName().equals("look")))
+        .check(WITH_COMMAND_LINE);
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.NodeTable;
 import io.swarmdns.admin.rpc.SettingsChanges;
+import io.swarmdns.authority.settings.ExpiredJoinTokens;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.peer.enrolment.JoinToken;
 import io.swarmdns.peer.identity.ClusterId;
@@ -33,9 +34,6 @@ public record JoinTokenHandler(AdminContext context) {
 
   /// The maximum number of stored tokens.
   private static final int COUNT_MAX = 1_000;
-
-  /// How long an expired token remains visible in the token list.
-  private static final Duration RETENTION = Duration.ofDays(7);
 
   /// The maximum number of expired tokens that are deleted when a new token is created.
   private static final int PURGED_MAX = 100;
@@ -93,10 +91,9 @@ public record JoinTokenHandler(AdminContext context) {
               + " is already a member of the cluster; remove it first, or choose another name");
     }
     var all = now.all(Kind.TOKEN);
-    long longAgo = context.clock().trustedMillis().orElse(0) - RETENTION.toMillis();
     var old =
-        all.stream()
-            .filter(other -> other.getToken().getExpiresMillis() < longAgo)
+        context.clock().trustedTime().stream()
+            .flatMap(time -> ExpiredJoinTokens.deletable(now, time).stream())
             .limit(PURGED_MAX)
             .toList();
     if (all.size() - old.size() >= COUNT_MAX) {

@@ -19,6 +19,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.system.NodeClock;
+import io.swarmdns.system.TrustedTime;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -80,7 +81,11 @@ public record ApiKeys(SettingsWriter settings, SecureRandom random, NodeClock cl
   }
 
   public boolean isExpiredOrRevoked(ApiKey key) {
-    return key.getExpiresMillis() != 0 && key.getExpiresMillis() <= clock.millis()
+    return isExpiredOrRevoked(key, clock.millis());
+  }
+
+  private boolean isExpiredOrRevoked(ApiKey key, long nowMillis) {
+    return key.getExpiresMillis() != 0 && key.getExpiresMillis() <= nowMillis
         || settings.state().settings().isRevoked(key.getEnrolment());
   }
 
@@ -240,11 +245,15 @@ public record ApiKeys(SettingsWriter settings, SecureRandom random, NodeClock cl
   private Stream<ApiKey> staleSessions(Collection<ApiKey> all, String person) {
     var sessions = all.stream().filter(key -> key.getPurpose() != ApiKey.Purpose.PROGRAM).toList();
     return Stream.concat(
-        sessions.stream().filter(key -> !clock.isInDoubt() && isExpiredOrRevoked(key)),
+        clock.trustedTime().stream().flatMap(now -> endedSessions(sessions, now)),
         sessions.stream()
             .filter(key -> key.getCreatedBy().equals(person))
             .sorted(Comparator.comparingLong(ApiKey::getCreatedMillis).reversed())
             .skip(SESSIONS_PER_USER_MAX));
+  }
+
+  private Stream<ApiKey> endedSessions(List<ApiKey> sessions, TrustedTime now) {
+    return sessions.stream().filter(key -> isExpiredOrRevoked(key, now.millis()));
   }
 
   public ListApiKeysReply list() {

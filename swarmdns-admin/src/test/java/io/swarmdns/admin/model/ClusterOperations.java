@@ -1,5 +1,6 @@
 package io.swarmdns.admin.model;
 
+import static io.swarmdns.testkit.time.AlwaysTrustedClock.trustedAt;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.swarmdns.authority.settings.RetentionTime;
@@ -224,7 +225,7 @@ final class ClusterOperations {
     long laterMillis = nowMillis + Duration.ofDays(31).toMillis();
     var expiry =
         new DeletedZoneExpiry(
-            RetentionTime.start(nowMillis, nowMillis).confirm(laterMillis), laterMillis);
+            RetentionTime.start(nowMillis, nowMillis).confirm(laterMillis), trustedAt(laterMillis));
     for (int number : node.groups.keySet()) {
       var group = node.context.groups().apply(number).orElseThrow();
       node.context

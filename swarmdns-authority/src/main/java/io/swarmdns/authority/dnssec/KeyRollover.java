@@ -7,6 +7,7 @@ import io.swarmdns.proto.SigningKey;
 import io.swarmdns.proto.SigningKey.Duty;
 import io.swarmdns.proto.SigningKey.Stage;
 import io.swarmdns.proto.SigningPolicy;
+import io.swarmdns.system.TrustedTime;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -191,8 +192,17 @@ public final class KeyRollover {
 
   /// Returns the signing state after all transitions that are due. Keys do not change state while
   /// the zone is being unsigned.
-  public static SignedZone next(SignedZone zone, SigningPolicy policy, Inputs inputs) {
-    return next(zone, policy, inputs, inputs.nowMillis());
+  ///
+  /// @param now the time up to which waiting periods count as over
+  public static SignedZone next(
+      SignedZone zone, SigningPolicy policy, Inputs inputs, TrustedTime now) {
+    return next(zone, policy, inputs, now.millis());
+  }
+
+  /// Like [#next], as if the zone's keys were managed manually. Such keys are never removed by age,
+  /// so this method needs no trusted time.
+  public static SignedZone nextAsManual(SignedZone zone, SigningPolicy policy, Inputs inputs) {
+    return next(ManualKeys.toManual(zone, inputs.nowMillis()), policy, inputs, inputs.nowMillis());
   }
 
   /// Like [#next], but no waiting period ends, because the clock is in doubt. An expedited rollover

@@ -6,6 +6,7 @@ import io.swarmdns.proto.SigningKey;
 import io.swarmdns.proto.SigningKey.Duty;
 import io.swarmdns.proto.SigningKey.Stage;
 import io.swarmdns.proto.SigningPolicy;
+import io.swarmdns.system.TrustedTime;
 import io.swarmdns.zone.name.DomainName;
 import java.util.Optional;
 
@@ -13,8 +14,8 @@ import java.util.Optional;
 /// due, and advances only to states for which the KSK has signed the key RRsets.
 public record OfflineKskRollover(DomainName origin, SigningPolicy policy, Inputs inputs) {
   /// Returns the signing state after all transitions that are due and pre-signed.
-  public SignedZone next(SignedZone zone) {
-    var next = KeyRollover.next(introducePlanned(zone).orElse(zone), policy, inputs);
+  public SignedZone next(SignedZone zone, TrustedTime now) {
+    var next = KeyRollover.next(introducePlanned(zone).orElse(zone), policy, inputs, now);
     if (next.getKeysList().stream().noneMatch(SigningKey::getOffline)) {
       return next.toBuilder().clearOffline().clearPlannedKeys().build();
     }

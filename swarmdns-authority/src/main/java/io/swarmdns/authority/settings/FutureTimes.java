@@ -8,6 +8,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.TargetDrain;
 import io.swarmdns.system.NodeClock;
+import io.swarmdns.system.TrustedTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -15,9 +16,7 @@ import java.util.Set;
 /// Corrects the times that a clock wrote into the settings while it was ahead. A past event that is
 /// dated in the future counts as having happened now, and an impossible deadline is brought
 /// forward.
-///
-/// @param nowMillis the time of a trusted clock
-public record FutureTimes(long nowMillis) {
+public record FutureTimes(TrustedTime now) {
   /// The fields that date past events. `FutureTimesTest` lists the other times, with the reasons.
   static final Set<String> PAST_EVENTS =
       Set.of(
@@ -55,11 +54,11 @@ public record FutureTimes(long nowMillis) {
   }
 
   private boolean isFuture(long millis) {
-    return millis > nowMillis + NodeClock.SKEW_MAX.toMillis();
+    return millis > now.millis() + NodeClock.SKEW_MAX.toMillis();
   }
 
   private long within(Duration length, long millis) {
-    return isFuture(millis - length.toMillis()) ? nowMillis + length.toMillis() : millis;
+    return isFuture(millis - length.toMillis()) ? now.millis() + length.toMillis() : millis;
   }
 
   private Setting withDeadlines(Setting setting) {
@@ -71,7 +70,7 @@ public record FutureTimes(long nowMillis) {
       case GUARD_EVENT -> {
         var length = setting.getKey().getKind() == Kind.GUARD_SUSPENSION ? DAY : Duration.ZERO;
         if (isFuture(setting.getGuardEvent().getTimeMillis() - length.toMillis())) {
-          next.getGuardEventBuilder().setTimeMillis(nowMillis);
+          next.getGuardEventBuilder().setTimeMillis(now.millis());
         }
       }
       case API_KEY -> correct(next.getApiKeyBuilder());
@@ -89,13 +88,13 @@ public record FutureTimes(long nowMillis) {
 
   private void correct(ApiKey.Builder key) {
     if (key.getPurpose() != ApiKey.Purpose.PROGRAM && isFuture(key.getCreatedMillis())) {
-      key.setExpiresMillis(Math.min(nowMillis, key.getExpiresMillis()));
+      key.setExpiresMillis(Math.min(now.millis(), key.getExpiresMillis()));
     }
   }
 
   private void correct(TargetDrain.Builder drain) {
     if (isFuture(drain.getSinceMillis()) && drain.getUntilMillis() > 0) {
-      drain.setUntilMillis(nowMillis + drain.getUntilMillis() - drain.getSinceMillis());
+      drain.setUntilMillis(now.millis() + drain.getUntilMillis() - drain.getSinceMillis());
     }
   }
 
@@ -106,7 +105,7 @@ public record FutureTimes(long nowMillis) {
     if (isRetry
         && isFuture(dueMillis - DAY.toMillis())
         && dueMillis > certificate.getLimitedUntilMillis()) {
-      certificate.setDueMillis(Math.max(nowMillis, certificate.getLimitedUntilMillis()));
+      certificate.setDueMillis(Math.max(now.millis(), certificate.getLimitedUntilMillis()));
     }
   }
 
@@ -120,7 +119,7 @@ public record FutureTimes(long nowMillis) {
     return switch (value) {
       case Message nested -> withPastEvents(nested);
       case List<?> values -> values.stream().map(each -> corrected(field, each)).toList();
-      case Long millis when isFuture(millis) && PAST_EVENTS.contains(name(field)) -> nowMillis;
+      case Long millis when isFuture(millis) && PAST_EVENTS.contains(name(field)) -> now.millis();
       default -> value;
     };
   }

@@ -7,6 +7,7 @@ import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.system.NodeClock;
+import io.swarmdns.system.TrustedTime;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -44,8 +45,12 @@ public record RetentionTime(ClusterTime state) {
             .build());
   }
 
-  /// Returns the retention time at a trusted calendar time.
-  public long at(long calendarMillis) {
+  /// Returns the retention time up to which data has aged.
+  public long at(TrustedTime now) {
+    return at(now.millis());
+  }
+
+  private long at(long calendarMillis) {
     return state.getRetentionMillis()
         + Math.clamp(calendarMillis - state.getCalendarMillis(), 0, GAP_MAX_MILLIS);
   }
@@ -86,12 +91,16 @@ public record RetentionTime(ClusterTime state) {
         .build();
   }
 
-  public boolean isUpdateDue(long calendarMillis) {
-    return Math.abs(calendarMillis - state.getCalendarMillis()) >= UPDATE_INTERVAL.toMillis();
+  public boolean isUpdateDue(TrustedTime now) {
+    return Math.abs(now.millis() - state.getCalendarMillis()) >= UPDATE_INTERVAL.toMillis();
   }
 
   /// Records a reading of a trusted clock.
-  public RetentionTime advance(long calendarMillis) {
+  public RetentionTime advance(TrustedTime now) {
+    return advance(now.millis());
+  }
+
+  private RetentionTime advance(long calendarMillis) {
     return new RetentionTime(
         state.toBuilder()
             .setCalendarMillis(calendarMillis)

@@ -9,6 +9,7 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.TargetDrain;
 import io.swarmdns.system.NodeClock;
+import io.swarmdns.system.TrustedTime;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -83,7 +84,11 @@ public final class DrainExpiryJob implements GroupEvents.Listener {
   private long leftMillis(String name, TargetDrain drain) {
     long monotonicMillis = clock.monotonic().millis();
     long observedMillis = monotonicMillis - seenMillis.computeIfAbsent(name, _ -> monotonicMillis);
-    return drain.getUntilMillis()
-        - clock.trustedMillis().orElse(drain.getSinceMillis() + observedMillis);
+    long reachedMillis =
+        clock
+            .trustedTime()
+            .map(TrustedTime::millis)
+            .orElse(drain.getSinceMillis() + observedMillis);
+    return drain.getUntilMillis() - reachedMillis;
   }
 }

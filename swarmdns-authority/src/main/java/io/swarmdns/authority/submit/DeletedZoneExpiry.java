@@ -10,15 +10,14 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SteeringSetting;
+import io.swarmdns.system.TrustedTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
 /// Decides which remains of deleted zones have outlasted their retention. The leader logs the
 /// result, so that applying an entry depends on no clock.
-///
-/// @param nowMillis the time of a trusted clock
-public record DeletedZoneExpiry(RetentionTime time, long nowMillis) {
+public record DeletedZoneExpiry(RetentionTime time, TrustedTime now) {
   /// The kinds of the settings that are retained for deleted zones.
   public static final Set<Kind> KINDS =
       Set.of(Kind.DELETED_ZONE_KEYS, Kind.POOL, Kind.STEERING_POLICY);
@@ -48,7 +47,7 @@ public record DeletedZoneExpiry(RetentionTime time, long nowMillis) {
   /// Starts the retention of a deleted zone's setting. Other settings are returned unchanged.
   public Setting stamped(Setting setting) {
     return isRetained(setting) && setting.getRetainedSinceMillis() == 0
-        ? setting.toBuilder().setRetainedSinceMillis(time.stamp(nowMillis)).build()
+        ? setting.toBuilder().setRetainedSinceMillis(time.stamp(now.millis())).build()
         : setting;
   }
 
@@ -76,6 +75,6 @@ public record DeletedZoneExpiry(RetentionTime time, long nowMillis) {
   }
 
   private long ageMillis(long stamp, long calendarMillis) {
-    return time.at(nowMillis) - time.createdMillis(stamp, calendarMillis);
+    return time.at(now) - time.createdMillis(stamp, calendarMillis);
   }
 }

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.dnssec;
 
+import static io.swarmdns.testkit.time.AlwaysTrustedClock.trustedAt;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -24,6 +25,7 @@ import io.swarmdns.proto.SigningPolicy;
 import io.swarmdns.proto.ZoneKeyPair;
 import io.swarmdns.system.NodeClock;
 import io.swarmdns.testkit.random.SeededSecureRandom;
+import io.swarmdns.testkit.time.AlwaysTrustedClock;
 import io.swarmdns.zone.check.ZoneChecks;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
@@ -72,7 +74,7 @@ class ImportedKeysTest {
       "$TTL 300\n@ SOA ns.test. host.test. 1 7200 3600 604800 300\n@ NS ns.test.\nwww A 192.0.2.1\n";
 
   private long nowMillis = Instant.parse("2027-01-01T00:00:00Z").toEpochMilli();
-  private final NodeClock clock = () -> Instant.ofEpochMilli(nowMillis);
+  private final NodeClock clock = new AlwaysTrustedClock(() -> Instant.ofEpochMilli(nowMillis));
   private final NameHash hasher = NameHash.random();
   private final SecureRandom random = new SeededSecureRandom(1);
   private final ZoneKeySealer sealer = new ZoneKeySealer(() -> Optional.of(new byte[32]), random);
@@ -177,7 +179,8 @@ class ImportedKeysTest {
       nowMillis += 3_600_000;
       var tags = parent.stream().map(KeyData::tag).collect(Collectors.toSet());
       zone = KeyRollover.withParentDs(zone, tags, 600, nowMillis);
-      zone = KeyRollover.next(zone, policy, new KeyRollover.Inputs(nowMillis, 300, Set.of()));
+      var inputs = new KeyRollover.Inputs(nowMillis, 300, Set.of());
+      zone = KeyRollover.next(zone, policy, inputs, trustedAt(nowMillis));
       var keys = zone.getKeysList();
       var trusted = parent.stream().map(ByteString::copyFrom).toList();
       assertTrue(

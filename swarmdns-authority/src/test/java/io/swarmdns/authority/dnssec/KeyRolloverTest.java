@@ -1,5 +1,6 @@
 package io.swarmdns.authority.dnssec;
 
+import static io.swarmdns.testkit.time.AlwaysTrustedClock.trustedAt;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -17,6 +18,7 @@ import io.swarmdns.proto.SigningKey;
 import io.swarmdns.proto.SigningPolicy;
 import io.swarmdns.system.NodeClock;
 import io.swarmdns.testkit.random.SeededSecureRandom;
+import io.swarmdns.testkit.time.AlwaysTrustedClock;
 import io.swarmdns.zone.name.ZoneId;
 import java.security.SecureRandom;
 import java.time.Instant;
@@ -37,7 +39,7 @@ class KeyRolloverTest {
   private static final int PROPAGATION = 10 * MINUTE;
 
   private long nowMillis = Instant.parse("2027-01-01T00:00:00Z").toEpochMilli();
-  private final NodeClock clock = () -> Instant.ofEpochMilli(nowMillis);
+  private final NodeClock clock = new AlwaysTrustedClock(() -> Instant.ofEpochMilli(nowMillis));
   private final SecureRandom random = new SeededSecureRandom(1);
   private final ZoneKeySealer sealer = new ZoneKeySealer(() -> Optional.of(new byte[32]), random);
   private final Settings settings = TestSettings.of(List.of(sealer.newSeal().orElseThrow()));
@@ -62,7 +64,8 @@ class KeyRolloverTest {
     SignedZone before;
     do {
       before = zone;
-      zone = KeyRollover.next(zone, policy, new KeyRollover.Inputs(nowMillis, zoneTtl, Set.of()));
+      var inputs = new KeyRollover.Inputs(nowMillis, zoneTtl, Set.of());
+      zone = KeyRollover.next(zone, policy, inputs, trustedAt(nowMillis));
     } while (!before.equals(zone));
   }
 
@@ -138,7 +141,7 @@ class KeyRolloverTest {
     roll(KeyRole.ALL, false);
     nowMillis -= 200_000L * DAY;
     zone =
-        new FutureTimes(nowMillis)
+        new FutureTimes(trustedAt(nowMillis))
             .corrected(Setting.newBuilder().setSignedZone(zone).build())
             .getSignedZone();
     advance(HOUR + PROPAGATION - 1);

@@ -38,7 +38,9 @@ import io.swarmdns.proto.SigningPolicy;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneText;
+import io.swarmdns.system.NodeClock;
 import io.swarmdns.testkit.random.SeededSecureRandom;
+import io.swarmdns.testkit.time.AlwaysTrustedClock;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
@@ -70,8 +72,9 @@ class KeySafetyTest {
   private final SettingsWriter settings =
       new SettingsWriter(group.leader(), group.state(), group.log(), random);
   private final ZoneKeySealer sealer = new ZoneKeySealer(() -> Optional.of(new byte[32]), random);
-  private final ZoneKeyGenerator keys = new ZoneKeyGenerator(cluster, sealer, () -> now, random);
-  private final ClusterSigner signer = new ClusterSigner(cluster, sealer, hasher, () -> now);
+  private final NodeClock clock = new AlwaysTrustedClock(() -> now);
+  private final ZoneKeyGenerator keys = new ZoneKeyGenerator(cluster, sealer, clock, random);
+  private final ClusterSigner signer = new ClusterSigner(cluster, sealer, hasher, clock);
   private final ParentDsMonitor monitor =
       new ParentDsMonitor(
           cluster,
@@ -81,8 +84,8 @@ class KeySafetyTest {
               List::of,
               new RRsetClient(
                   new DnsClient(
-                      TransferLimits.SMALL, new SystemSockets(List.of()), () -> now, random))),
-          () -> now);
+                      TransferLimits.SMALL, new SystemSockets(List.of()), clock, random))),
+          clock);
 
   @BeforeEach
   void createZones() throws InterruptedException {

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.dnssec;
 
+import static io.swarmdns.testkit.time.AlwaysTrustedClock.trustedAt;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -17,6 +18,7 @@ import io.swarmdns.proto.SigningKey.Stage;
 import io.swarmdns.proto.SigningPolicy;
 import io.swarmdns.system.NodeClock;
 import io.swarmdns.testkit.random.SeededSecureRandom;
+import io.swarmdns.testkit.time.AlwaysTrustedClock;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.offline.KeyRequest;
 import io.swarmdns.zone.offline.KeyResponse;
@@ -50,7 +52,7 @@ class OfflineKskRolloverTest {
       SigningPolicy.newBuilder().setZoneKeyDays(30).setKeyTtlSeconds(7_200).build();
 
   private long nowMillis = Instant.parse("2027-01-01T00:00:00Z").toEpochMilli();
-  private final NodeClock clock = () -> Instant.ofEpochMilli(nowMillis);
+  private final NodeClock clock = new AlwaysTrustedClock(() -> Instant.ofEpochMilli(nowMillis));
   private final SecureRandom random = new SeededSecureRandom(1);
   private final ZoneKeySealer sealer = new ZoneKeySealer(() -> Optional.of(new byte[32]), random);
   private final Settings settings = TestSettings.of(List.of(sealer.newSeal().orElseThrow()));
@@ -107,8 +109,8 @@ class OfflineKskRolloverTest {
     var facts = new KeyRollover.Inputs(nowMillis, ZONE_TTL, Set.of());
     zone =
         zone.hasOffline()
-            ? new OfflineKskRollover(ZONE.origin(), POLICY, facts).next(zone)
-            : KeyRollover.next(zone, POLICY, facts);
+            ? new OfflineKskRollover(ZONE.origin(), POLICY, facts).next(zone, trustedAt(nowMillis))
+            : KeyRollover.next(zone, POLICY, facts, trustedAt(nowMillis));
     zone.getKeysList().stream()
         .filter(key -> key.getZone().getStage() == Stage.ACTIVE)
         .forEach(key -> zoneKeys.add(ZoneKeys.tag(key)));

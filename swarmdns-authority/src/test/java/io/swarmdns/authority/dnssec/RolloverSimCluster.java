@@ -36,6 +36,7 @@ import io.swarmdns.proto.ZoneSigning;
 import io.swarmdns.proto.ZoneText;
 import io.swarmdns.system.NodeClock;
 import io.swarmdns.testkit.random.SeededSecureRandom;
+import io.swarmdns.testkit.time.AlwaysTrustedClock;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ZoneId;
 import java.time.Duration;
@@ -66,7 +67,7 @@ final class RolloverSimCluster {
 
   RolloverSimCluster(RandomGenerator numbers, ClientSockets parents) {
     random = new SeededSecureRandom(numbers);
-    NodeClock clock = () -> Instant.ofEpochMilli(nowMillis);
+    NodeClock clock = new AlwaysTrustedClock(() -> Instant.ofEpochMilli(nowMillis));
     var hasher = new NameHash(numbers.nextLong());
     group = SingleNodeGroup.create(hasher, clock, numbers.nextLong());
     settings = new SettingsWriter(group.leader(), group.state(), group.log(), random);

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.settings;
 
+import static io.swarmdns.testkit.time.AlwaysTrustedClock.trustedAt;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.Descriptors.Descriptor;
@@ -103,6 +104,6 @@ class FutureTimesTest {
   void onlyImpossibleTimesChange(String before, @Nullable String after) throws Exception {
     assertEquals(
         TextFormat.parse(after == null ? before : after, Setting.class),
-        new FutureTimes(NOW).corrected(TextFormat.parse(before, Setting.class)));
+        new FutureTimes(trustedAt(NOW)).corrected(TextFormat.parse(before, Setting.class)));
   }
 }

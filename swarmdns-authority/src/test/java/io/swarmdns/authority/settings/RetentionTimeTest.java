@@ -1,5 +1,6 @@
 package io.swarmdns.authority.settings;
 
+import static io.swarmdns.testkit.time.AlwaysTrustedClock.trustedAt;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.time.Duration;
@@ -17,7 +18,8 @@ class RetentionTimeTest {
 
   @Test
   void aJumpCountsAsOneDayUnlessItIsConfirmed() {
-    assertEquals(1, ageDays(first.advance(START + 400 * DAY), first.stamp(START), START));
+    assertEquals(
+        1, ageDays(first.advance(trustedAt(START + 400 * DAY)), first.stamp(START), START));
     assertEquals(400, ageDays(first.confirm(START + 400 * DAY), first.stamp(START), START));
   }
 
@@ -31,12 +33,14 @@ class RetentionTimeTest {
 
   @Test
   void theReturnFrom1970IsNoJumpToConfirm() {
-    assertEquals(3, ageDays(first.advance(0).confirm(START + 3 * DAY), first.stamp(START), START));
+    assertEquals(
+        3,
+        ageDays(first.advance(trustedAt(0)).confirm(START + 3 * DAY), first.stamp(START), START));
   }
 
   @Test
   void dataOfEarlierReleasesAgesFromItsDateOrFromTheUpgrade() {
-    var later = first.advance(START + DAY).advance(START + 2 * DAY);
+    var later = first.advance(trustedAt(START + DAY)).advance(trustedAt(START + 2 * DAY));
     assertEquals(12, ageDays(later, 0, START - 10 * DAY));
     assertEquals(1, ageDays(later, 0, START + 400 * DAY));
   }

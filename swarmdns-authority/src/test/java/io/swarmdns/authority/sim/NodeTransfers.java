@@ -26,6 +26,7 @@ import io.swarmdns.authority.xfrin.RefreshScheduler;
 import io.swarmdns.authority.xfrout.XfrResponder;
 import io.swarmdns.raft.log.ReplicatedLog;
 import io.swarmdns.testkit.random.SeededSecureRandom;
+import io.swarmdns.testkit.time.AlwaysTrustedClock;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
@@ -123,7 +124,7 @@ final class NodeTransfers {
                 random),
             _ -> Optional.empty(),
             client,
-            clock::instant);
+            new AlwaysTrustedClock(clock));
     primaries.start();
     responder = new XfrResponder(hasher, state::changesBetween);
   }

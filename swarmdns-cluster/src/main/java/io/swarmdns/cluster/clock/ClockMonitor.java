@@ -150,7 +150,7 @@ public final class ClockMonitor implements NodeClock, AutoCloseable {
   }
 
   @Override
-  public synchronized OptionalLong trustedMillis() {
+  public synchronized OptionalLong checkedMillis() {
     update();
     return lastMillis == expectedMillis && agreement != ClockSkew.Agreement.OUTVOTED
         ? OptionalLong.of(lastMillis)
@@ -174,23 +174,36 @@ public final class ClockMonitor implements NodeClock, AutoCloseable {
 
   @Override
   public NodeClock notBehind() {
-    return new NodeClock() {
-      @Override
-      public Instant instant() {
-        var state = state();
-        return Instant.ofEpochMilli(Math.max(state.lastMillis(), state.expectedMillis()));
-      }
+    return new NotBehindClock();
+  }
 
-      @Override
-      public OptionalLong trustedMillis() {
-        return ClockMonitor.this.trustedMillis();
-      }
+  /// Differs from its monitor only in the calendar time.
+  private final class NotBehindClock implements NodeClock {
+    @Override
+    public Instant instant() {
+      var state = state();
+      return Instant.ofEpochMilli(Math.max(state.lastMillis(), state.expectedMillis()));
+    }
 
-      @Override
-      public InstantSource monotonic() {
-        return monotonic;
-      }
-    };
+    @Override
+    public OptionalLong checkedMillis() {
+      return ClockMonitor.this.checkedMillis();
+    }
+
+    @Override
+    public OptionalLong majorityMillis(int clocksMin) {
+      return ClockMonitor.this.majorityMillis(clocksMin);
+    }
+
+    @Override
+    public InstantSource monotonic() {
+      return monotonic;
+    }
+
+    @Override
+    public NodeClock notBehind() {
+      return this;
+    }
   }
 
   public Optional<Problem> warning() {

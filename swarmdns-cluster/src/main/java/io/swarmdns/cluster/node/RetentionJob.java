@@ -14,6 +14,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.system.NodeClock;
 import io.swarmdns.system.TaskMonitor;
+import io.swarmdns.system.TrustedTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -87,9 +88,9 @@ public final class RetentionJob {
             .settingsWriter()
             .change(author, now -> nextTime(now).map(next -> next.store(now).setTimesOnly(true)));
       }
-      var nowMillis = context.clock().trustedMillis();
-      if (time.isPresent() && nowMillis.isPresent()) {
-        sweepIfDue(new DeletedZoneExpiry(time.get(), nowMillis.getAsLong()));
+      var trusted = context.clock().trustedTime();
+      if (time.isPresent() && trusted.isPresent()) {
+        sweepIfDue(new DeletedZoneExpiry(time.get(), trusted.get()));
       }
     } catch (StatusRuntimeException e) {
       isSweepDue.set(true);
@@ -108,10 +109,7 @@ public final class RetentionJob {
       var clock = context.clock().state();
       return Optional.of(RetentionTime.start(clock.lastMillis(), clock.expectedMillis()));
     }
-    return context.clock().trustedMillis().stream()
-        .filter(time.get()::isUpdateDue)
-        .mapToObj(time.get()::advance)
-        .findFirst();
+    return context.clock().trustedTime().filter(time.get()::isUpdateDue).map(time.get()::advance);
   }
 
   private void sweepIfDue(DeletedZoneExpiry expiry) throws InterruptedException {
@@ -132,11 +130,11 @@ public final class RetentionJob {
       return;
     }
     for (var group : led) {
-      markCorrection(group, expiry.nowMillis());
+      markCorrection(group, expiry.now());
       expireZones(group, expiry.zones(group.state()));
     }
     if (numbers.contains(0)) {
-      int corrected = changeTimes(cluster().all(), new FutureTimes(expiry.nowMillis())::corrected);
+      int corrected = changeTimes(cluster().all(), new FutureTimes(expiry.now())::corrected);
       if (corrected > 0) {
         LOG.warn(
             "corrected the times of {} settings that a wrong clock had dated in the future",
@@ -148,9 +146,9 @@ public final class RetentionJob {
 
   /// Adds an entry with the right date to a quiet group, so that a restore to a later time includes
   /// the changes that are dated in the future.
-  private void markCorrection(GroupContext group, long nowMillis) throws InterruptedException {
+  private void markCorrection(GroupContext group, TrustedTime now) throws InterruptedException {
     if (Lineages.end(group.state().lineage()).getTimeMillis()
-        > nowMillis + NodeClock.SKEW_MAX.toMillis()) {
+        > now.millis() + NodeClock.SKEW_MAX.toMillis()) {
       writer(group)
           .change(author, _ -> Optional.of(SettingsChange.newBuilder().setStartsSpan(true)));
       LOG.warn(

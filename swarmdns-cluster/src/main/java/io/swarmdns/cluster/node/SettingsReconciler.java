@@ -6,6 +6,7 @@ import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.edit.Editor;
 import io.swarmdns.authority.edit.FoundingGate;
 import io.swarmdns.authority.placement.GroupPlacement;
+import io.swarmdns.authority.settings.ExpiredJoinTokens;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.storage.ClusterFiles;
@@ -45,10 +46,6 @@ final class SettingsReconciler {
   /// How long a new secret is accepted before it is used to generate cookies, and how long the old
   /// secret is still accepted afterwards.
   private static final Duration COOKIE_ROLLOVER_STEP = Duration.ofHours(1);
-
-  /// How long expired tokens are kept, so that a late attempt to use a token is reported as an
-  /// expiry.
-  private static final Duration TOKEN_RETENTION = Duration.ofDays(7);
 
   private static final Logger LOG = LoggerFactory.getLogger(SettingsReconciler.class);
 
@@ -273,10 +270,9 @@ final class SettingsReconciler {
   }
 
   private Optional<SettingsChange> expiredTokens(Settings settings) {
-    long before = context.clock().trustedMillis().orElse(0) - TOKEN_RETENTION.toMillis();
     var expired =
-        settings.all(Kind.TOKEN).stream()
-            .filter(setting -> setting.getToken().getExpiresMillis() < before)
+        context.clock().trustedTime().stream()
+            .flatMap(now -> ExpiredJoinTokens.deletable(settings, now).stream())
             .map(Setting::getKey)
             .toList();
     return expired.isEmpty()

@@ -2,6 +2,7 @@ package io.swarmdns.cluster.stats;
 
 import io.swarmdns.proto.UsageChunk;
 import io.swarmdns.system.NodeClock;
+import io.swarmdns.system.TrustedTime;
 import io.swarmdns.zone.store.OwnerNode;
 import io.swarmdns.zone.store.RRset;
 import io.swarmdns.zone.store.ServedZones;
@@ -105,17 +106,15 @@ final class LastQueryTimes implements AutoCloseable {
   }
 
   /// Drops the entries that have reached the base time of the table, also for deleted zones.
-  synchronized void dropExpired() {
+  synchronized void dropExpired(TrustedTime now) {
     var old = table();
-    var trusted = clock.trustedMillis();
-    if (trusted.isEmpty() || old.baseSeconds() == prunedBaseSeconds) {
+    if (old.baseSeconds() == prunedBaseSeconds) {
       return;
     }
     long cutoff =
         Math.min(
             old.baseSeconds() + SKEW_MAX_SECONDS,
-            TimeUnit.MILLISECONDS.toSeconds(trusted.getAsLong())
-                - Resolution.RETENTION.toSeconds());
+            TimeUnit.MILLISECONDS.toSeconds(now.millis()) - Resolution.RETENTION.toSeconds());
     long kept = entriesAfter(old, cutoff).count();
     if (old.entries().anyMatch(entry -> UsageTable.seconds(entry, old.baseSeconds()) <= cutoff)) {
       copyAfter(old, cutoff, replace(kept));
@@ -138,9 +137,9 @@ final class LastQueryTimes implements AutoCloseable {
   }
 
   /// Moves the times that are in the future to the present.
-  synchronized void limitTimes(long nowMillis) {
+  synchronized void limitTimes(TrustedTime now) {
     var old = table();
-    long nowSeconds = TimeUnit.MILLISECONDS.toSeconds(nowMillis);
+    long nowSeconds = TimeUnit.MILLISECONDS.toSeconds(now.millis());
     if (old.entries()
         .anyMatch(entry ->
             UsageTable.seconds(entry, old.baseSeconds()) > nowSeconds + SKEW_MAX_SECONDS)) {

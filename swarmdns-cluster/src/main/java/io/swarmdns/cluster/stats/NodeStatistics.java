@@ -8,6 +8,7 @@ import io.swarmdns.proto.RRsetUsage;
 import io.swarmdns.proto.StatisticsFrame;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.NodeClock;
+import io.swarmdns.system.TrustedTime;
 import io.swarmdns.zone.limit.Network;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
@@ -35,7 +36,6 @@ import org.slf4j.LoggerFactory;
 /// Thread-safe.
 public final class NodeStatistics {
   private static final Logger LOG = LoggerFactory.getLogger(NodeStatistics.class);
-  private static final int COMPACTION_INTERVAL_MINUTES = 60;
 
   private static final Duration SKEW_MAX = Duration.ofMinutes(2);
 
@@ -53,7 +53,6 @@ public final class NodeStatistics {
   final AliasCredits aliases;
   private volatile StatisticsOptions options;
   private volatile boolean isLoaded;
-  private int compactedMinute;
 
   /// No stored time is later than this. The times from the file are unknown until the first
   /// correction.
@@ -155,7 +154,7 @@ public final class NodeStatistics {
     long nowMillis = clock.notBehind().millis();
     latestMillis = Math.max(latestMillis, nowMillis);
     times.makeRoom(0);
-    times.dropExpired();
+    clock.trustedTime().ifPresent(times::dropExpired);
     if (nowMillis - clock.millis()
         > NodeClock.STEP_MAX
             .toMillis()) { // The query path records times that are too old to count.
@@ -197,26 +196,22 @@ public final class NodeStatistics {
     if (hasAllZones) {
       times.dropAbsent();
     }
-    var trusted = clock.trustedMillis();
+    var trusted = clock.trustedTime();
     trusted.ifPresent(this::correctFutureTimes);
-    int minute = trusted.isPresent() ? Resolution.minute(trusted.getAsLong()) : compactedMinute;
-    if (Math.abs(minute - compactedMinute) >= COMPACTION_INTERVAL_MINUTES) {
-      compactedMinute = minute;
-      history.compact(minute, options.historyBytesMax());
-    }
+    trusted.ifPresent(now -> history.compactIfDue(now, options.historyBytesMax()));
     history.limit(
-        minute,
+        trusted,
         options.historyBytesMax(),
         zone -> hasAllZones && served.current().get(zone) == null);
   }
 
-  private synchronized void correctFutureTimes(long nowMillis) {
-    if (latestMillis > nowMillis + SKEW_MAX.toMillis()) {
+  private synchronized void correctFutureTimes(TrustedTime now) {
+    if (latestMillis > now.millis() + SKEW_MAX.toMillis()) {
       collectAll(_ -> true);
-      latestMillis = nowMillis;
-      times.limitTimes(nowMillis);
-      observation.limitTimes(nowMillis);
-      history.limitTimes(nowMillis);
+      latestMillis = now.millis();
+      times.limitTimes(now);
+      observation.limitTimes(now);
+      history.limitTimes(now);
     }
   }
 

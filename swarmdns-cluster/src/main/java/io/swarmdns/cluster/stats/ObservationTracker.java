@@ -1,6 +1,7 @@
 package io.swarmdns.cluster.stats;
 
 import io.swarmdns.proto.Observation;
+import io.swarmdns.system.TrustedTime;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -57,7 +58,8 @@ final class ObservationTracker {
   }
 
   /// Moves the times that are in the future to the present.
-  synchronized void limitTimes(long nowMillis) {
+  synchronized void limitTimes(TrustedTime now) {
+    long nowMillis = now.millis();
     observation.setSinceMillis(Math.min(nowMillis, observation.getSinceMillis()));
     for (var gap : observation.getGapsBuilderList()) {
       gap.setFromMillis(Math.min(nowMillis, gap.getFromMillis()))

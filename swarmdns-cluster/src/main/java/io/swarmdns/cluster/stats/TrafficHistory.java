@@ -4,11 +4,13 @@ import io.swarmdns.proto.NodeReport;
 import io.swarmdns.proto.NodeReportRequest;
 import io.swarmdns.proto.StatisticsFrame;
 import io.swarmdns.proto.TrafficBucket;
+import io.swarmdns.system.TrustedTime;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -19,6 +21,8 @@ import java.util.stream.IntStream;
 final class TrafficHistory {
   /// Stands in for a zone's ID, for all queries of the node.
   static final String ALL_QUERIES = "";
+
+  private static final int COMPACTION_INTERVAL_MINUTES = 60;
 
   /// The busiest zones lose resolution only when the others have none left to lose.
   private static final int PREFERRED_ZONES = 20;
@@ -31,6 +35,8 @@ final class TrafficHistory {
 
   /// The size after the last reduction, which with very many zones can exceed the limit.
   private long reducedBytes;
+
+  private int compactedMinute;
 
   private static final class ZoneTraffic {
     final Timeline counts = new Timeline();
@@ -96,7 +102,8 @@ final class TrafficHistory {
   }
 
   /// Moves the traffic that is dated in the future to the present.
-  void limitTimes(long nowMillis) {
+  void limitTimes(TrustedTime now) {
+    long nowMillis = now.millis();
     for (var zone : quietestFirst()) {
       change(
           zone,
@@ -138,8 +145,13 @@ final class TrafficHistory {
   }
 
   /// Ages the buckets of all zones. New buckets regain resolution if memory is plentiful, and those
-  /// of the busiest zones in any case.
-  void compact(int minute, long bytesMax) {
+  /// of the busiest zones in any case. Does nothing if the last compaction was recent.
+  void compactIfDue(TrustedTime now, long bytesMax) {
+    int minute = Resolution.minute(now.millis());
+    if (Math.abs(minute - compactedMinute) < COMPACTION_INTERVAL_MINUTES) {
+      return;
+    }
+    compactedMinute = minute;
     var order = quietestFirst().reversed();
     boolean isPlentiful = bytes() < bytesMax / 2;
     for (int rank = 0; rank < order.size(); rank++) {
@@ -154,7 +166,10 @@ final class TrafficHistory {
   }
 
   /// Frees a quarter of the memory if the limit is exceeded. Only one thread may call this method.
-  void limit(int minute, long bytesMax, Predicate<ZoneId> isDeleted) {
+  ///
+  /// @param now empty while the clock is in doubt; buckets then keep their age at the last
+  ///   compaction
+  void limit(Optional<TrustedTime> now, long bytesMax, Predicate<ZoneId> isDeleted) {
     if (bytes() <= Math.max(bytesMax, reducedBytes + reducedBytes / 4)) {
       return;
     }
@@ -168,6 +183,7 @@ final class TrafficHistory {
                   traffic.counts.clear();
                   traffic.lists.clear();
                 }));
+    int minute = now.map(time -> Resolution.minute(time.millis())).orElse(compactedMinute);
     int firstPreferred = Math.max(0, order.size() - PREFERRED_ZONES);
     reduce(order.subList(0, firstPreferred), minute, bytesMax - bytesMax / 4);
     reduce(order.subList(firstPreferred, order.size()), minute, bytesMax - bytesMax / 4);

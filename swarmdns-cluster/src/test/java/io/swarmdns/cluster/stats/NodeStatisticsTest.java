@@ -12,6 +12,7 @@ import io.swarmdns.proto.NodeReportRequest;
 import io.swarmdns.proto.RRsetUsage;
 import io.swarmdns.proto.TrafficStatistics;
 import io.swarmdns.system.NodeClock;
+import io.swarmdns.testkit.time.AlwaysTrustedClock;
 import io.swarmdns.transport.core.ClientAddress;
 import io.swarmdns.zone.answer.Batch;
 import io.swarmdns.zone.answer.QueryCounters;
@@ -57,7 +58,8 @@ class NodeStatisticsTest {
   private static final ZoneId ZONE = ZoneId.parse("a.test.");
 
   private final AtomicLong aheadMillis = new AtomicLong();
-  private final NodeClock clock = () -> Instant.now().plusMillis(aheadMillis.get());
+  private final NodeClock clock =
+      new AlwaysTrustedClock(() -> Instant.now().plusMillis(aheadMillis.get()));
   private final AtomicLong reserveBytes = new AtomicLong();
   @TempDir private Path directory;
   private NodeStatistics statistics;

@@ -1,15 +1,19 @@
 package io.swarmdns.cluster.stats;
 
+import static io.swarmdns.testkit.time.AlwaysTrustedClock.trustedAt;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.proto.NodeReport;
 import io.swarmdns.proto.NodeReportRequest;
 import io.swarmdns.proto.TrafficBucket;
+import io.swarmdns.system.TrustedTime;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +41,10 @@ class TrafficHistoryTest {
     return since(zone, minute).stream().mapToInt(TrafficBucket::getMinutes).max().orElseThrow();
   }
 
+  private static TrustedTime trustedAtMinute(int minute) {
+    return trustedAt(TimeUnit.MINUTES.toMillis(minute));
+  }
+
   private long totalSince(String zone, int minute) {
     return since(zone, minute).stream().mapToLong(bucket -> bucket.getResponses(0)).sum();
   }
@@ -47,10 +55,10 @@ class TrafficHistoryTest {
     for (int minute = START; minute < now; minute += 30) {
       add("a.", minute, 1);
       if (minute % (10 * DAY) == 0) {
-        history.compact(minute, Long.MAX_VALUE);
+        history.compactIfDue(trustedAtMinute(minute), Long.MAX_VALUE);
       }
     }
-    history.compact(now, Long.MAX_VALUE);
+    history.compactIfDue(trustedAtMinute(now), Long.MAX_VALUE);
     assertEquals(
         List.of(1, 60, DAY),
         Stream.of(1, 31, 396).map(days -> longestSince("a.", now - days * DAY)).toList());
@@ -71,9 +79,9 @@ class TrafficHistoryTest {
       add(zone, now, queries);
       sent.computeIfAbsent(zone, _ -> new TreeMap<>()).merge(now, queries, Long::sum);
       if (i % 500 == 0) {
-        history.compact(now, limit);
+        history.compactIfDue(trustedAtMinute(now), limit);
       }
-      history.limit(now, limit, _ -> false);
+      history.limit(Optional.of(trustedAtMinute(now)), limit, _ -> false);
       assertTrue(history.bytes() <= limit, "seed " + seed);
     }
     for (var zone : sent.entrySet()) {

@@ -46,6 +46,7 @@ import io.swarmdns.server.warning.TlsCertificateMonitor;
 import io.swarmdns.system.SharedTimer;
 import io.swarmdns.system.pki.CertificateValidity;
 import io.swarmdns.testkit.geo.MmdbWriter;
+import io.swarmdns.testkit.time.AlwaysTrustedClock;
 import io.swarmdns.transport.core.FrontendCounters;
 import io.swarmdns.zone.answer.AnswerKind;
 import io.swarmdns.zone.answer.Batch.Transport;
@@ -442,7 +443,7 @@ class MetricsTest {
             served,
             new StatisticsFile(Path.of("absent"), () -> 0),
             new StatisticsOptions(1, List.of(), Set.of(zone)),
-            Instant::now);
+            new AlwaysTrustedClock(InstantSource.system()));
     statistics.open();
     statistics.load();
     return new StatisticsJob(statistics, new SharedTimer());

@@ -1,4 +1,5 @@
-/// Lets tests wait for conditions without fixed sleeps; see [Poll].
+/// Lets tests wait for conditions without fixed sleeps ([Poll]), and control a node's time
+/// ([AlwaysTrustedClock]).
 @NullMarked
 package io.swarmdns.testkit.time;
 

@@ -16,6 +16,7 @@ import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningPolicy;
+import io.swarmdns.system.TrustedTime;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.DueSignatures;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -60,8 +61,8 @@ public record KeyMaintenance(
       GroupContext group)
       throws InterruptedException {
     var policy = cluster.get().signingPolicy(setting);
-    var trusted = keys.clock().trustedMillis();
-    long now = trusted.orElseGet(keys.clock()::millis);
+    var trusted = keys.clock().trustedTime();
+    long now = trusted.map(TrustedTime::millis).orElseGet(keys.clock()::millis);
     int ttl = Math.max(due.ttlSeconds(), overlays.ttlSeconds());
     var lowered = LoweredTtls.of(overlays.replacedTtls(), ttl, setting, cluster.get(), now);
     var held = trusted.isEmpty() ? setting : propagation.check(zone, group, setting, lowered, now);
@@ -79,11 +80,11 @@ public record KeyMaintenance(
             due.unsettled(),
             lowered.dnskeySeconds());
     // The queries above can take seconds, so the clock is checked again.
-    boolean isInDoubt = trusted.isEmpty() || keys.clock().isInDoubt();
+    var stillTrusted = trusted.flatMap(_ -> keys.clock().trustedTime());
     var proposed =
-        isInDoubt
-            ? KeyRollover.nextWithoutWaits(checked, policy, inputs)
-            : nextState(zone, checked, policy, inputs);
+        stillTrusted.isPresent()
+            ? nextState(zone, checked, policy, inputs, stillTrusted.get())
+            : KeyRollover.nextWithoutWaits(checked, policy, inputs);
     var next = safety.apply(zone, checked, proposed);
     // Delete the HSM keys that were generated for a refused step.
     HsmZoneKeys.deleteRetired(zone.id(), proposed, next, cluster.get(), keys.sealer().hsm());
@@ -98,10 +99,14 @@ public record KeyMaintenance(
   }
 
   private SignedZone nextState(
-      ZoneVersion zone, SignedZone setting, SigningPolicy policy, KeyRollover.Inputs inputs) {
+      ZoneVersion zone,
+      SignedZone setting,
+      SigningPolicy policy,
+      KeyRollover.Inputs inputs,
+      TrustedTime now) {
     return setting.hasOffline()
-        ? new OfflineKskRollover(zone.origin(), policy, inputs).next(setting)
-        : KeyRollover.next(keys.rollIfDue(zone.id(), setting, policy), policy, inputs);
+        ? new OfflineKskRollover(zone.origin(), policy, inputs).next(setting, now)
+        : KeyRollover.next(keys.rollIfDue(zone.id(), setting, policy), policy, inputs, now);
   }
 
   /// Commits the next state of the zone's keys. On success, deletes the retired keys from the HSM.

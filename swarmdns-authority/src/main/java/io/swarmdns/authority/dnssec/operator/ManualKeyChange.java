@@ -254,7 +254,7 @@ public final class ManualKeyChange {
     var inputs =
         new KeyRollover.Inputs(
             nowMillis, Math.max(ttl, lowered.dataSeconds()), tags, lowered.dnskeySeconds());
-    var recorded = KeyRollover.next(ManualKeys.toManual(state, nowMillis), policy, inputs);
+    var recorded = KeyRollover.nextAsManual(state, policy, inputs);
     return new RolloverTiming(recorded, policy, ttl);
   }
 }

@@ -1,16 +1,12 @@
 package io.swarmdns.cluster.backup.vault;
 
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.RetentionTime;
-import io.swarmdns.backup.archive.StoredContents;
 import io.swarmdns.backup.care.Completion;
 import io.swarmdns.backup.care.Pace;
 import io.swarmdns.backup.care.Scrub;
-import io.swarmdns.backup.vault.BackupAges;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.Keeping;
 import io.swarmdns.backup.vault.OwnVault;
-import io.swarmdns.backup.vault.Retention;
 import io.swarmdns.cluster.backup.keys.BackupSigners;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.proto.SignerKeys;
@@ -95,12 +91,13 @@ public final class VaultMaintenance {
   /// Also runs early after a confirmed jump of the time.
   private void poll() {
     long now = context.clock().monotonic().millis();
-    var ages = ages();
+    var expiry = expiry();
     if (now >= nextRunMillis
-        || ages.filter(it -> it.nowSeconds() - prunedSeconds > EXTERNAL_PRUNE_INTERVAL.toSeconds())
+        || expiry
+            .filter(it -> it.nowSeconds() - prunedSeconds > EXTERNAL_PRUNE_INTERVAL.toSeconds())
             .isPresent()) {
       boolean wasFailing = monitor.isFailing();
-      monitor.run(() -> maintain(ages));
+      monitor.run(() -> maintain(expiry));
       // The first retry is immediate, because a peer may have pruned an object during the run.
       var retry = wasFailing ? RETRY_INTERVAL : Duration.ZERO;
       nextRunMillis = now + (monitor.isFailing() ? retry : interval()).toMillis();
@@ -119,17 +116,17 @@ public final class VaultMaintenance {
     return health;
   }
 
-  private void maintain(Optional<BackupAges> ages) {
+  private void maintain(Optional<BackupExpiry> expiry) {
     try {
-      if (ages.isPresent()) {
-        prunedSeconds = ages.get().nowSeconds();
-        prune(context.name(), vault, ages.get());
-        pruneExternal(ages.get());
+      if (expiry.isPresent()) {
+        prunedSeconds = expiry.get().nowSeconds();
+        prune(context.name(), vault, expiry.get());
+        pruneExternal(expiry.get());
       }
       var signer = BackupSigners.verificationKeys(context);
       if (signer.isPresent()) {
         scrub(signer.get());
-        repair(signer.get(), ages);
+        repair(signer.get(), expiry);
       }
     } catch (IOException | RuntimeException e) {
       TaskMonitor.failRun(
@@ -140,23 +137,13 @@ public final class VaultMaintenance {
   }
 
   /// Returns an empty result while nothing may be deleted.
-  private Optional<BackupAges> ages() {
+  private Optional<BackupExpiry> expiry() {
     var cluster = context.state().settings();
-    var now = context.clock().trustedMillis();
-    if (now.isEmpty() || cluster.nodes().isEmpty()) {
-      return Optional.empty();
-    }
-    if (cluster.featureLevel() < FeatureLevel.RETENTION_TIME) {
-      return Optional.of(BackupAges.byCalendar(now.getAsLong() / 1000));
-    }
-    return RetentionTime.of(cluster)
-        .map(time ->
-            new BackupAges(
-                time.at(now.getAsLong()) / 1000, now.getAsLong() / 1000, time::createdMillis));
+    return context.clock().trustedTime().flatMap(now -> BackupExpiry.at(now, cluster));
   }
 
-  private void prune(String name, OwnVault from, BackupAges ages) throws IOException {
-    var retention = Retention.look(from, options.retention(), new StoredContents(), ages);
+  private void prune(String name, OwnVault from, BackupExpiry expiry) throws IOException {
+    var retention = expiry.plan(from, options.retention());
     retention
         .expiredPoints()
         .forEach(point -> LOG.info("retention has ended for backup {} in vault {}", point, name));
@@ -169,17 +156,17 @@ public final class VaultMaintenance {
   /// Deletes expired backups from the external vaults. No node owns these vaults, so the leader of
   /// group 0 prunes them. If the cluster has no permission to delete, retention is left to the
   /// vault's operator.
-  private void pruneExternal(BackupAges ages) {
+  private void pruneExternal(BackupExpiry expiry) {
     if (!context.log().status().isLeader()
-        || ages.nowSeconds() - externalPrunedSeconds < EXTERNAL_PRUNE_INTERVAL.toSeconds()) {
+        || expiry.nowSeconds() - externalPrunedSeconds < EXTERNAL_PRUNE_INTERVAL.toSeconds()) {
       return;
     }
-    externalPrunedSeconds = ages.nowSeconds();
+    externalPrunedSeconds = expiry.nowSeconds();
     holders
         .externalVaults()
         .forEach((name, external) -> {
           try {
-            prune(name, external, ages);
+            prune(name, external, expiry);
           } catch (IOException e) {
             LOG.info("cannot delete expired backups from vault {}: {}", name, ExceptionText.of(e));
           }
@@ -205,7 +192,7 @@ public final class VaultMaintenance {
 
   /// Fetches missing objects from other vaults. If this node holds a group's newest backup, the
   /// group's older backups are fetched too.
-  private void repair(SignerKeys signer, Optional<BackupAges> ages)
+  private void repair(SignerKeys signer, Optional<BackupExpiry> expiry)
       throws IOException, InterruptedException {
     // A node with a wrong signer has quarantined intact objects.
     var sources = new ArrayList<>(holders.workingOthers());
@@ -214,8 +201,8 @@ public final class VaultMaintenance {
     var missing = completion.mend();
     int inherited = 0;
     for (var saved : context.state().settings().backups().savedGroups().entrySet()) {
-      if (ages.isPresent() && saved.getValue().getNodesList().contains(context.name())) {
-        inherited += completion.inherit(saved.getKey(), options.retention(), ages.get());
+      if (expiry.isPresent() && saved.getValue().getNodesList().contains(context.name())) {
+        inherited += completion.inherit(saved.getKey(), options.retention(), expiry.get().ages());
       }
     }
     if (inherited > 0) {
