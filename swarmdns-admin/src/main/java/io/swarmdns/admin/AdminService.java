@@ -12,9 +12,9 @@ import io.swarmdns.admin.rpc.OperationTable;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
 import io.swarmdns.admin.zone.GroupMaintenance;
 import io.swarmdns.admin.zone.ZoneMoveHandler;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.peer.enrolment.BootstrapPlan;
 import io.swarmdns.peer.enrolment.EnrolmentHandler;
-import io.swarmdns.proto.ClusterProblem;
 import java.util.List;
 
 /// The gRPC admin service of a node. [AdminOperations] lists its methods. Thread-safe.
@@ -69,7 +69,7 @@ public final class AdminService implements BindableService {
   }
 
   /// Returns the problems of all reachable nodes, without hiding any zone.
-  public List<ClusterProblem> problems() {
-    return status.get().getProblemsList();
+  public List<Problem> problems() {
+    return status.problems();
   }
 }

@@ -118,7 +118,7 @@ class ProblemsTest {
   @Test
   void warningsThatDoNotFitIntoGossipAreNotLostSilently() {
     var many =
-        Collections.nCopies(100, new Problem(ProblemKind.TASK_FAILING, "a failure").toMessage(1));
+        Collections.nCopies(100, new Problem(ProblemKind.TASK_FAILING, "a failure").since(1));
     gossip(
         "n2",
         metadata ->
@@ -205,7 +205,7 @@ class ProblemsTest {
     assertRaised("leader-link", delays);
     assertEquals(
         "changes cannot be forwarded to the leader (n1) of placement group 0",
-        delays.getLast().description());
+        delays.getLast().message());
   }
 
   @Test

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import io.grpc.Status.Code;
 import io.swarmdns.admin.rpc.SettingsChanges;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.AdminPolicy;
@@ -26,7 +27,6 @@ import io.swarmdns.proto.PutViewRequest;
 import io.swarmdns.proto.Role;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignedZone;
-import io.swarmdns.proto.StatusWarning;
 import io.swarmdns.proto.SteeringUsesRequest;
 import io.swarmdns.proto.ViewInfo;
 import io.swarmdns.zone.name.ZoneId;
@@ -225,13 +225,13 @@ class ViewAdminTest {
     var parents = node.context.parents();
 
     for (var zone : List.of("corp.example.", "lab.example..office")) {
-      var warning = parents.missingDelegation(ZoneId.parse(zone)).orElseThrow();
+      var warning = parents.missingDelegation(ZoneId.parse(zone)).orElseThrow().text();
       assertContains("negative trust anchor", warning);
       assertFalse(warning.contains("record add"), warning);
     }
     assertEquals(3, parents.missingDelegations(ZoneId.parse("example.")).count());
     // The parent of the public zone is the public grandparent.
-    var lasting = parents.missingDelegations().map(StatusWarning::getText).toList();
+    var lasting = parents.missingDelegations().map(Problem::text).toList();
     assertEquals(1, lasting.size(), lasting::toString);
     assertContains("record add example. www.corp.example. NS", lasting);
   }

@@ -9,6 +9,7 @@ import io.swarmdns.ctl.edit.ZoneFileUpload;
 import io.swarmdns.ctl.edit.ZoneImportCall;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.system.ShellCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ record LostZones(CommandSession session, int group, Path directory) {
   }
 
   String resumeCommand() {
-    return "swarmctl group recover " + group + " --resume " + directory;
+    return ShellCommand.of("swarmctl group recover", group, "--resume", directory).toString();
   }
 
   /// Imports the remaining zones, and deletes the directory if all imports succeed.

@@ -16,7 +16,6 @@ import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.stats.UsageOptions;
-import io.swarmdns.ctl.typed.ShellWords;
 import io.swarmdns.ctl.typed.TtlConverter;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.ExportRequest;
@@ -29,6 +28,7 @@ import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.TimedChangeInfo;
 import io.swarmdns.proto.ZoneEdit;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.input.NameInput;
 import io.swarmdns.zone.input.RdataInput;
 import io.swarmdns.zone.text.RecordTypes;
@@ -276,13 +276,14 @@ public final class RecordCommand extends CommandGroup {
       if (!types.isEmpty()) {
         var words = new ArrayList<>(spec.root().commandLine().getParseResult().originalArgs());
         words.add(words.contains("--") ? words.indexOf("--") : words.size(), REPLACE);
+        var command = ShellCommand.of("swarmctl").withAll(words);
         existing
             .session()
             .terminal()
             .err()
             .println(
-                "swarmctl: to replace the %s records in one change, run: swarmctl %s"
-                    .formatted(String.join(" and ", types), Printable.of(ShellWords.join(words))));
+                "swarmctl: to replace the %s records in one change, run: %s"
+                    .formatted(String.join(" and ", types), Printable.of(command.toString())));
       }
       return code;
     }

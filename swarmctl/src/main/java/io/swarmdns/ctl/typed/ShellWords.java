@@ -8,15 +8,6 @@ import java.util.List;
 public final class ShellWords {
   private ShellWords() {}
 
-  /// Returns a line that a shell splits into these words.
-  public static String join(List<String> words) {
-    return String.join(" ", words.stream().map(ShellWords::quote).toList());
-  }
-
-  private static String quote(String word) {
-    return word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\"'\"'") + "'";
-  }
-
   /// Returns the words of a line. The list is empty for a blank line or a `#` comment.
   ///
   /// @throws CommandFailure if a closing quote is missing

@@ -12,6 +12,7 @@ import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.ExportRequest;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.steer.HealthCheck;
@@ -50,7 +51,7 @@ record PowerDnsRecords(CommandSession session, String origin) {
   }
 
   private String command() {
-    return "swarmctl zone release --convert-powerdns " + origin;
+    return ShellCommand.of("swarmctl zone release --convert-powerdns", origin).toString();
   }
 
   private Optional<String> summary() throws InterruptedException {
@@ -181,8 +182,11 @@ record PowerDnsRecords(CommandSession session, String origin) {
                   .formatted(type, first.name()));
           refused.getProblemsList().forEach(it -> lines.add("  " + Printable.of(it.getMessage())));
           lines.add(
-              "  to give up the record: swarmctl record delete %s '%s' %s"
-                  .formatted(origin, first.name(), first.type()));
+              "  to give up the record: %s %s %s"
+                  .formatted(
+                      ShellCommand.of("swarmctl record delete", origin),
+                      ShellCommand.quote(first.name()),
+                      first.type()));
         }
         case SubmissionResult.Unknown _, SubmissionResult.NotSent _ -> {
           lines.add(

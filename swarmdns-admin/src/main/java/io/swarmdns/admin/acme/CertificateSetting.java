@@ -1,5 +1,8 @@
 package io.swarmdns.admin.acme;
 
+import io.swarmdns.authority.problem.Problem;
+import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.problem.Remedy;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.ManagedCertificate;
 import io.swarmdns.proto.Setting;
@@ -40,17 +43,22 @@ public final class CertificateSetting {
         CertificateFactory.getInstance("X.509").generateCertificate(issued.getChain(0).newInput());
   }
 
-  public static Optional<String> warning(Settings settings, Instant now) {
+  public static Optional<Problem> warning(Settings settings, Instant now) {
     return in(settings)
         .filter(it ->
             it.getFailures() > 0
                 || now.toEpochMilli() - it.getDueMillis() > ORDER_EXPECTED.toMillis())
-        .map(it ->
-            (it.hasIssued()
-                    ? "the TLS certificate is valid until %s, and its replacement could not be obtained"
-                        .formatted(Instant.ofEpochMilli(it.getIssued().getExpiresMillis()))
-                    : "the requested TLS certificate could not be obtained")
-                + (it.getFailure().isEmpty() ? "" : " (" + it.getFailure() + ")")
-                + "; for details, run swarmctl certificate show");
+        .map(it -> {
+          var message =
+              it.hasIssued()
+                  ? "the TLS certificate is valid until %s, and its replacement could not be obtained"
+                      .formatted(Instant.ofEpochMilli(it.getIssued().getExpiresMillis()))
+                  : "the requested TLS certificate could not be obtained";
+          var cause = it.getFailure().isEmpty() ? "" : " (" + it.getFailure() + ")";
+          return new Problem(
+              ProblemKind.TLS_CERTIFICATE,
+              message + cause,
+              Remedy.clause("for details, run swarmctl certificate show"));
+        });
   }
 }

@@ -145,12 +145,13 @@ public record ZoneCheckHandler(AdminContext context, GroupHandlerRegistry groups
     var visibility = ZoneVisibility.ofCaller(context);
     new ViewWarnings(context)
         .about(id).stream()
-            .filter(warning -> !visibility.mentionsHiddenZone(warning.getText()))
+            .filter(warning -> !visibility.mentionsHiddenZone(warning.text()))
             .forEach(warning ->
-                findings.about(warning.getCode(), id.origin(), 0).warning(warning.getText(), ""));
+                findings.about(warning.code(), id.origin(), 0).warning(warning.text(), ""));
     context
         .parents()
         .missingDelegation(id)
+        .map(problem -> problem.text())
         .filter(text -> !visibility.mentionsHiddenZone(text))
         .ifPresent(text -> findings.about("missing-delegation", id.origin(), 0).warning(text, ""));
     context

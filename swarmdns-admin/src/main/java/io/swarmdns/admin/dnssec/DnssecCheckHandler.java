@@ -5,6 +5,7 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.zone.edit.ViewWarnings;
 import io.swarmdns.authority.client.RRsetClient;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.proto.CheckSigningRequest;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningCheck;
@@ -60,7 +61,7 @@ public record DnssecCheckHandler(AdminContext context, DnssecHandler signing) {
     if (sets.stream().map(DnssecCheckHandler::contents).distinct().count() > 1) {
       reply.addWarnings("the parent zone's name servers return different DS records");
     }
-    context.parents().missingDelegation(id).ifPresent(reply::addProblems);
+    context.parents().missingDelegation(id).map(Problem::text).ifPresent(reply::addProblems);
     context
         .parents()
         .missingDelegations(id)

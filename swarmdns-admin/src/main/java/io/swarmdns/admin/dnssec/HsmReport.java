@@ -4,10 +4,12 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.authority.dnssec.hsm.Hsm;
 import io.swarmdns.authority.dnssec.keys.HsmMonitor;
 import io.swarmdns.authority.dnssec.keys.HsmZoneKeys;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.problem.ProblemMessages;
+import io.swarmdns.authority.problem.Remedy;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.Role;
-import io.swarmdns.proto.StatusWarning;
 import io.swarmdns.proto.ZoneSigning;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.HashSet;
@@ -53,23 +55,23 @@ public record HsmReport(AdminContext context) {
 
   /// Warns about the primary nodes that cannot use all keys, unless they publish the reason
   /// themselves.
-  public List<StatusWarning> warnings() {
+  public List<Problem> warnings() {
     var primaries = primaries();
     var usable = new HashSet<Integer>();
     primaries.forEach(node -> usable.addAll(node.getDeviceGroupsList()));
     return primaries.stream()
-        .filter(node ->
-            node.getTroublesList().stream()
-                .noneMatch(own -> own.getCode().equals(ProblemKind.HSM.code())))
+        .filter(node -> !ProblemMessages.isGossiped(ProblemKind.HSM, node))
         .filter(node ->
             !node.getDeviceGroupsList().containsAll(usable)
                 || localFailure(node.getName()).isPresent())
         .map(NodeMetadata::getName)
         .map(node ->
-            ProblemKind.HSM.warning(
-                "node " + node,
-                HsmMonitor.describe(
-                    node, localFailure(node).orElse("see that node's log for the reason"))))
+            new Problem(
+                    ProblemKind.HSM,
+                    HsmMonitor.describe(
+                        node, localFailure(node).orElse("see that node's log for the reason")),
+                    Remedy.NONE)
+                .about("node " + node))
         .toList();
   }
 

@@ -5,6 +5,8 @@ import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.DoctorCheck;
 import io.swarmdns.proto.NodeExamination;
 import io.swarmdns.proto.Role;
+import io.swarmdns.system.ShellCommand;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -40,15 +42,16 @@ record CertificateCheck(Settings settings, NameServerCheck hosts) {
                         requested.contains(name)
                             || requested.contains(name.replaceFirst("^[^.]+", "*"))))
             .toList();
-    var command =
+    var names =
         Stream.concat(
                 requested.stream(),
                 uncovered.stream()
                     .map(
                         node -> hosts.namesOf(node).stream().findFirst().orElse("NAME_OF_" + node)))
             .distinct()
-            .map(name -> name.contains("*") ? "'" + name + "'" : name)
-            .collect(Collectors.joining(" ", "swarmctl certificate request ", " --accept-terms"));
+            .toList();
+    var command =
+        ShellCommand.of("swarmctl certificate request").withAll(names).with("--accept-terms");
     nodes.stream()
         .filter(node -> node.getUntrustedServicesCount() > 0)
         .collect(
@@ -56,7 +59,9 @@ record CertificateCheck(Settings settings, NameServerCheck hosts) {
                 node ->
                     primaries.contains(node.getNode())
                         ? command
-                        : "swarmdnsd set-config tls.certificate=FILE tls.private-key=FILE",
+                        : ShellCommand.of(
+                            "swarmdnsd set-config tls.certificate=FILE tls.private-key=FILE"),
+                LinkedHashMap::new,
                 Collectors.mapping(
                     node ->
                         node.getNode()

@@ -2,6 +2,7 @@ package io.swarmdns.admin.doctor;
 
 import io.swarmdns.proto.DoctorCheck.State;
 import io.swarmdns.proto.DoctorReport;
+import io.swarmdns.system.ShellCommand;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -39,8 +40,16 @@ final class Checklist {
 
   private record Entry(State state, String text, String command) {}
 
-  void add(Item item, State state, String text, String command) {
-    entries.computeIfAbsent(item, _ -> new ArrayList<>()).add(new Entry(state, text, command));
+  void add(Item item, State state, String text) {
+    add(item, new Entry(state, text, ""));
+  }
+
+  void add(Item item, State state, String text, ShellCommand command) {
+    add(item, new Entry(state, text, command.toString()));
+  }
+
+  private void add(Item item, Entry entry) {
+    entries.computeIfAbsent(item, _ -> new ArrayList<>()).add(entry);
   }
 
   boolean hasFindings(Item item) {

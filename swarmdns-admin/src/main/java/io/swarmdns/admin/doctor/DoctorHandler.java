@@ -8,7 +8,9 @@ import io.swarmdns.admin.doctor.Checklist.Item;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminChannel;
 import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.problem.ProblemMessages;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingStub;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.BackupsReply;
@@ -31,6 +33,7 @@ import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.StatusRequest;
 import io.swarmdns.proto.ZoneFinding;
 import io.swarmdns.proto.ZoneInfo;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
 import java.time.Duration;
@@ -55,7 +58,9 @@ public record DoctorHandler(AdminContext context, BindableService service) {
       var admin = channel.stub();
       var status = admin.getStatus(StatusRequest.getDefaultInstance());
       var zones = admin.listZones(ListZonesRequest.newBuilder().setPageSize(ZONES_MAX).build());
-      status.getProblemsList().forEach(problem -> addProblem(problem, list));
+      status
+          .getProblemsList()
+          .forEach(problem -> addProblem(ProblemMessages.fromClusterProblem(problem), list));
       checkBackups(admin.getBackups(BackupsRequest.getDefaultInstance()), list);
       var secondaries = admin.listSecondaries(ListSecondariesRequest.getDefaultInstance());
       var nameServers =
@@ -81,8 +86,8 @@ public record DoctorHandler(AdminContext context, BindableService service) {
     return list.toMessage();
   }
 
-  private static void addProblem(ClusterProblem problem, Checklist list) {
-    var kind = ProblemKind.of(problem.getCode()).orElse(null);
+  private static void addProblem(Problem problem, Checklist list) {
+    var kind = problem.kind().orElse(null);
     if (kind == ProblemKind.NO_BACKUPS) {
       return; // The check of the backups reports it.
     }
@@ -93,29 +98,28 @@ public record DoctorHandler(AdminContext context, BindableService service) {
           case null, default -> Item.STATUS;
         };
     var text =
-        problem.getNodesCount() == 0
-            ? problem.getMessage()
-            : "at %s: %s. %s"
-                .formatted(
-                    String.join(", ", problem.getNodesList()),
-                    problem.getMessage(),
-                    problem.getRemedy());
+        problem.nodes().isEmpty()
+            ? problem.message()
+            : "at %s: %s".formatted(String.join(", ", problem.nodes()), problem.text());
     list.add(
         item,
-        problem.getSeverity() == ClusterProblem.Severity.CRITICAL ? State.FAILED : State.WARNING,
-        text,
-        "");
+        problem.severity() == ClusterProblem.Severity.CRITICAL ? State.FAILED : State.WARNING,
+        text);
   }
 
   private void checkBackups(BackupsReply backups, Checklist list) {
     if (backups.getRecipientsCount() == 0) {
-      list.add(Item.BACKUP, State.FAILED, "no backups are created", "swarmctl backup setup NAME");
+      list.add(
+          Item.BACKUP,
+          State.FAILED,
+          "no backups are created",
+          ShellCommand.of("swarmctl backup setup NAME"));
     }
     if (!list.hasFindings(Item.BACKUP)) {
       backups.getGroupsList().stream()
           .flatMap(group -> group.getSaved().getRefusalsList().stream())
           .distinct()
-          .forEach(refusal -> list.add(Item.BACKUP, State.FAILED, refusal, ""));
+          .forEach(refusal -> list.add(Item.BACKUP, State.FAILED, refusal));
     }
     // A copy is listed under the name of its node, or under the location of its external vault.
     if (!list.hasFindings(Item.BACKUP)
@@ -126,10 +130,10 @@ public record DoctorHandler(AdminContext context, BindableService service) {
           Item.BACKUP,
           State.FAILED,
           "no external vault has the newest backup; configure one on each node, and run swarmctl backup now",
-          "swarmdnsd set-config backup.vaults=/mnt/backups/dns");
+          ShellCommand.of("swarmdnsd set-config backup.vaults=/mnt/backups/dns"));
     }
     var drill = backups.getDrill();
-    var command = "swarmctl backup drill --key FILE";
+    var command = ShellCommand.of("swarmctl backup drill --key FILE");
     if (!backups.hasDrill() || !drill.getFailure().isEmpty() || drill.getDifferingCount() > 0) {
       list.add(
           Item.DRILL,
@@ -151,8 +155,7 @@ public record DoctorHandler(AdminContext context, BindableService service) {
         list.add(
             Item.ROOT_KEY,
             State.FAILED,
-            "a standalone node keeps its root key; run swarmdnsd init on the first machine, and swarmdnsd join on the others",
-            "");
+            "a standalone node keeps its root key; run swarmdnsd init on the first machine, and swarmdnsd join on the others");
       } else {
         // The key may belong to an abandoned cluster, and must not overwrite the real one.
         list.add(
@@ -161,7 +164,7 @@ public record DoctorHandler(AdminContext context, BindableService service) {
             "a root key is still on "
                 + node.getNode()
                 + "; that key gives full control of its cluster",
-            "mv -i %s /media/stick/swarm-root-%s.key".formatted(file, node.getNode()));
+            ShellCommand.of("mv -i", file, "/media/stick/swarm-root-" + node.getNode() + ".key"));
       }
     }
   }
@@ -180,7 +183,9 @@ public record DoctorHandler(AdminContext context, BindableService service) {
             Item.GRANTS,
             State.FAILED,
             "anybody can send unsigned updates for " + zones,
-            info.getNumber() == 0 ? "swarmctl grants" : "swarmctl revoke " + info.getNumber());
+            info.getNumber() == 0
+                ? ShellCommand.of("swarmctl grants")
+                : ShellCommand.of("swarmctl revoke", info.getNumber()));
       }
     }
   }
@@ -202,7 +207,7 @@ public record DoctorHandler(AdminContext context, BindableService service) {
                       Item.SECONDARIES,
                       State.UNKNOWN,
                       setting.getAddress() + " serves none of the sampled zones",
-                      "swarmctl secondary show ZONE"));
+                      ShellCommand.of("swarmctl secondary show ZONE")));
     }
     if (samples.isEmpty()) {
       list.markUnchecked(Item.SECONDARIES, Checklist.NOT_APPLICABLE);
@@ -220,7 +225,7 @@ public record DoctorHandler(AdminContext context, BindableService service) {
                     State.FAILED,
                     "%s refuses NOTIFY for %s from %s; list all nodes as its primary servers"
                         .formatted(server, zone, node.getNode()),
-                    "swarmctl zone show " + zone + " --peer bind"));
+                    ShellCommand.of("swarmctl zone show", zone, "--peer", "bind")));
         Set.copyOf(node.getSilentSecondariesList())
             .forEach(server ->
                 list.add(
@@ -228,7 +233,7 @@ public record DoctorHandler(AdminContext context, BindableService service) {
                     State.WARNING,
                     "%s does not respond to NOTIFY from %s; check the server and the firewalls"
                         .formatted(server, node.getNode()),
-                    "swarmctl secondary list"));
+                    ShellCommand.of("swarmctl secondary list")));
       }
     }
   }
@@ -267,7 +272,7 @@ public record DoctorHandler(AdminContext context, BindableService service) {
                     item,
                     State.UNKNOWN,
                     node + " did not reply in time, or runs an earlier version",
-                    "swarmctl status")));
+                    ShellCommand.of("swarmctl status"))));
     return nodes;
   }
 
@@ -283,7 +288,8 @@ public record DoctorHandler(AdminContext context, BindableService service) {
         && context.clock().monotonic().instant().isBefore(deadline)) {
       var zone = zones.getZones(checked++);
       var name = zone.getOrigin();
-      var command = "swarmctl zone check " + name + (request.getExternal() ? " --external" : "");
+      var check = ShellCommand.of("swarmctl zone check", name);
+      var command = request.getExternal() ? check.with("--external") : check;
       try {
         admin
             .checkZone(
@@ -322,7 +328,7 @@ public record DoctorHandler(AdminContext context, BindableService service) {
             item,
             State.UNKNOWN,
             "only the first " + checked + " zones were checked",
-            "swarmctl zone check");
+            ShellCommand.of("swarmctl zone check"));
       }
     }
   }

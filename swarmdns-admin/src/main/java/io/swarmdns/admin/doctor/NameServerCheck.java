@@ -8,6 +8,7 @@ import io.swarmdns.proto.NodeStatus;
 import io.swarmdns.proto.Role;
 import io.swarmdns.proto.SwarmStatus;
 import io.swarmdns.proto.ZoneInfo;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import java.net.InetAddress;
@@ -77,7 +78,7 @@ final class NameServerCheck {
           State.WARNING,
           "the NS records of %s (%s) lead to no node and to no known secondary server; correct the names or their addresses, or declare these servers with swarmctl secondary add or swarmctl zone defaults --ns"
               .formatted(zone, String.join(", ", names)),
-          "swarmctl record set " + zone + " @ NS NAME...");
+          ShellCommand.of("swarmctl record set", zone, "@", "NS", "NAME..."));
       return;
     }
     singleMachine(zone, names)
@@ -86,7 +87,7 @@ final class NameServerCheck {
                 Item.NAME_SERVERS,
                 State.WARNING,
                 text + "; add another node to the zone and at the registrar",
-                "swarmctl record add " + zone + " @ NS NAME"));
+                ShellCommand.of("swarmctl record add", zone, "@", "NS", "NAME")));
   }
 
   /// Behind NAT or anycast, a node does not know its public address, so the default name servers

@@ -1,12 +1,13 @@
 package io.swarmdns.admin.node;
 
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.problem.Remedy;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.backup.ForkWarning;
 import io.swarmdns.cluster.backup.keys.BackupSigners;
 import io.swarmdns.proto.BackupDrill;
 import io.swarmdns.proto.SettingKey.Kind;
-import io.swarmdns.proto.StatusWarning;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,29 +21,28 @@ final class BackupWarnings {
 
   private BackupWarnings() {}
 
-  static List<StatusWarning> of(Settings settings, boolean isStandalone, Instant now) {
-    var warnings = new ArrayList<StatusWarning>();
+  static List<Problem> of(Settings settings, boolean isStandalone, Instant now) {
+    var warnings = new ArrayList<Problem>();
     if (!isStandalone && settings.all(Kind.BACKUP_RECIPIENT).isEmpty()) {
       warnings.add(
-          ProblemKind.NO_BACKUPS.warning("backups are not set up; run swarmctl backup setup NAME"));
+          new Problem(
+              ProblemKind.NO_BACKUPS,
+              "backups are not set up",
+              Remedy.clause("run swarmctl backup setup NAME")));
     }
     settings
         .backups()
         .savedGroups()
-        .forEach((group, saved) ->
-            ForkWarning.of(group, saved.getFork(), now)
-                .ifPresent(
-                    text -> warnings.add(ProblemKind.BACKUP_FORK.warning("group " + group, text))));
+        .forEach(
+            (group, saved) -> ForkWarning.of(group, saved.getFork(), now).ifPresent(warnings::add));
     for (var unsaved : settings.backups().unsaved()) {
       warnings.add(
-          StatusWarnings.ofNode(
-              ProblemKind.BACKUP_FAILED,
-              unsaved.getNode(),
-              unsaved.getSinceMillis(),
-              unsaved.getWhat()
-                  + " is not backed up ("
-                  + unsaved.getWhy()
-                  + "). Fix the cause, then run swarmctl backup now"));
+          new Problem(
+                  ProblemKind.BACKUP_FAILED,
+                  unsaved.getWhat() + " is not backed up (" + unsaved.getWhy() + ")",
+                  Remedy.sentence("Fix the cause, then run swarmctl backup now"))
+              .reportedBy(unsaved.getNode())
+              .since(unsaved.getSinceMillis()));
     }
     settings
         .backups()
@@ -50,18 +50,22 @@ final class BackupWarnings {
         .filter(late -> late.compareTo(BACKUP_OVERDUE_MIN) > 0)
         .ifPresent(late ->
             warnings.add(
-                ProblemKind.BACKUP_OVERDUE.warning(
-                    "a backup is "
-                        + late.toMinutes()
-                        + " minutes overdue; swarmctl backup list shows the placement group and the reason")));
+                new Problem(
+                    ProblemKind.BACKUP_OVERDUE,
+                    "a backup is " + late.toMinutes() + " minutes overdue",
+                    Remedy.clause(
+                        "swarmctl backup list shows the placement group and the reason"))));
     settings
         .get(Kind.BACKUP_DRILL, Settings.SINGLETON)
         .flatMap(last -> ofDrill(last.getBackupDrill()))
         .ifPresent(warnings::add);
     if (isSignerUntested(settings)) {
       warnings.add(
-          ProblemKind.BACKUP_SIGNER_UNTESTED.warning(
-              "the nodes have signed backups with different keys, so a backup key may reject new backups; run swarmctl backup drill with each backup key, and see swarmctl issuer repair --help if one fails"));
+          new Problem(
+              ProblemKind.BACKUP_SIGNER_UNTESTED,
+              "the nodes have signed backups with different keys, so a backup key may reject new backups",
+              Remedy.clause(
+                  "run swarmctl backup drill with each backup key, and see swarmctl issuer repair --help if one fails")));
     }
     return warnings;
   }
@@ -76,18 +80,18 @@ final class BackupWarnings {
   }
 
   /// Warns if the drill failed, or restored data that differs from the live zones.
-  static Optional<StatusWarning> ofDrill(BackupDrill drill) {
+  static Optional<Problem> ofDrill(BackupDrill drill) {
     if (drill.getFailure().isEmpty() && drill.getDifferingCount() == 0) {
       return Optional.empty();
     }
     var difference = "the restored data differs for placement groups " + drill.getDifferingList();
+    var cause = drill.getFailure().lines().findFirst().orElse(difference);
     return Optional.of(
-        StatusWarnings.ofNode(
-            ProblemKind.DRILL_FAILED,
-            drill.getNode(),
-            drill.getTimeMillis(),
-            "the last restore drill failed ("
-                + drill.getFailure().lines().findFirst().orElse(difference)
-                + "). Fix the cause, then run swarmctl backup drill again"));
+        new Problem(
+                ProblemKind.DRILL_FAILED,
+                "the last restore drill failed (" + cause + ")",
+                Remedy.sentence("Fix the cause, then run swarmctl backup drill again"))
+            .reportedBy(drill.getNode())
+            .since(drill.getTimeMillis()));
   }
 }

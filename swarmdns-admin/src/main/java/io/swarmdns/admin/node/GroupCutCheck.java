@@ -2,6 +2,7 @@ package io.swarmdns.admin.node;
 
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.authority.placement.GroupQuorum;
+import io.swarmdns.authority.problem.ProblemMessages;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.QuorumReport;
 import io.swarmdns.proto.RecoverGroupRequest;
@@ -43,8 +44,8 @@ record GroupCutCheck(Settings settings, GroupQuorum quorum) {
         quorum.holders().stream()
             .filter(holder -> holder.name().equals(request.getNode()))
             .flatMap(holder -> holder.metadata().stream())
-            .flatMap(node -> node.getTroublesList().stream())
-            .anyMatch(warning -> warning.getText().contains(command));
+            .flatMap(node -> ProblemMessages.fromGossip(node).stream())
+            .anyMatch(warning -> warning.text().contains(command));
     if (!isAdvised) {
       throw wrongSource(request.getCutBefore());
     }

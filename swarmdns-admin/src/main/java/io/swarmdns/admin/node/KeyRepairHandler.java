@@ -8,6 +8,7 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.authority.dnssec.keys.ZoneKeys;
 import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.problem.ProblemMessages;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.backup.keys.BackupSigners;
@@ -144,8 +145,8 @@ public record KeyRepairHandler(AdminContext context) {
         .forEach((name, node) -> {
           boolean reportsLoss =
               context.nodes().of(name).stream()
-                  .flatMap(state -> state.metadata().getTroublesList().stream())
-                  .anyMatch(trouble -> trouble.getCode().equals(ProblemKind.KEY_SEAL.code()));
+                  .anyMatch(
+                      state -> ProblemMessages.isGossiped(ProblemKind.KEY_SEAL, state.metadata()));
           if (node.getRole() == Role.PRIMARY && !name.equals(context.node()) && !reportsLoss) {
             throw Arguments.failedPrecondition(
                 "nothing was changed, because the primary node %s may still be able to decrypt the keys; upgrade it, start it and wait a minute, or remove it from the cluster"

@@ -8,6 +8,7 @@ import io.swarmdns.authority.placement.GroupPlacement;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.GroupRoster;
 import io.swarmdns.authority.placement.PeerIds;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.peer.enrolment.BootstrapPlan;
 import io.swarmdns.proto.Done;
@@ -67,7 +68,7 @@ public record PlacementHandler(AdminContext context) {
             actor, now -> SettingsChanges.policy(now, policy -> policy.setWantedVoters(voters)));
     var small = GroupRoster.tooSmallFor(context.clusterSettings(), voters);
     return done.toBuilder()
-        .setAdvice(VoterWarnings.ofSmallGroups(small, voters).orElse(""))
+        .setAdvice(VoterWarnings.ofSmallGroups(small, voters).map(Problem::text).orElse(""))
         .build();
   }
 

@@ -4,9 +4,11 @@ import io.grpc.Status;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemList;
 import io.swarmdns.peer.channel.ResponseStream;
 import io.swarmdns.proto.SwarmStatus;
+import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.Semaphore;
@@ -48,6 +50,11 @@ public final class StatusHandler {
 
   public SwarmStatus get() {
     return report.build();
+  }
+
+  /// Returns the problems of the status, the most severe first.
+  public List<Problem> problems() {
+    return report.problems();
   }
 
   private synchronized SwarmStatus cachedStatus() {

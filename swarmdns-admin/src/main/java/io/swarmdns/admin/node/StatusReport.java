@@ -7,7 +7,9 @@ import io.swarmdns.admin.zone.GroupHandlerRegistry;
 import io.swarmdns.admin.zone.GroupHandlers;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.PeerIds;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemList;
+import io.swarmdns.authority.problem.ProblemMessages;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.peer.identity.ClusterId;
@@ -20,6 +22,7 @@ import io.swarmdns.raft.log.LogStatus;
 import io.swarmdns.routing.relay.PeerPheromone;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -31,15 +34,35 @@ record StatusReport(
     AdminContext context,
     NodeTable nodes,
     GroupHandlerRegistry groupHandlers,
-    ProblemList problems,
+    ProblemList problemList,
     long startedMillis) {
 
   SwarmStatus build() {
+    var quorums = GroupQuorum.all(context.clusterSettings(), nodes::holder);
+    var facts = withoutWarnings(quorums);
+    var warnings = StatusWarnings.of(context, facts, quorums);
+    var status = facts.toBuilder();
+    for (var warning : warnings) {
+      status.addWarnings(ProblemMessages.toSentence(warning));
+      status.addWarningDetails(ProblemMessages.toWarning(warning));
+    }
+    for (var problem : problemList.update(warnings, facts.getTimeMillis())) {
+      status.addProblems(ProblemMessages.toClusterProblem(problem));
+    }
+    return status.build();
+  }
+
+  List<Problem> problems() {
+    var quorums = GroupQuorum.all(context.clusterSettings(), nodes::holder);
+    var facts = withoutWarnings(quorums);
+    return problemList.update(StatusWarnings.of(context, facts, quorums), facts.getTimeMillis());
+  }
+
+  private SwarmStatus withoutWarnings(List<GroupQuorum> quorums) {
     var log = context.log().status();
     var settings = context.clusterSettings();
     var leader = context.rootGroup().reachableLeader().orElse("");
     var held = groupHandlers.all();
-    var quorums = GroupQuorum.all(settings, nodes::holder);
     var status =
         SwarmStatus.newBuilder()
             .setSwarm(ClusterId.of(context.rootCertificate()))
@@ -94,12 +117,7 @@ record StatusReport(
               .setRunning(job.running());
       job.sinceLastSuccess().map(Duration::toMillis).ifPresent(info::setLastSuccessMillisAgo);
     }
-    var warnings = StatusWarnings.of(context, status.build(), quorums);
-    return status
-        .addAllProblems(problems.update(warnings, status.getTimeMillis()))
-        .addAllWarningDetails(warnings)
-        .addAllWarnings(warnings.stream().map(StatusWarnings::sentence).toList())
-        .build();
+    return status.build();
   }
 
   /// Counts the zones of all placement groups. A zone that is moving to or from group 0 may be

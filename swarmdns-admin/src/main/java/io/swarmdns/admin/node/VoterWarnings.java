@@ -1,38 +1,127 @@
 package io.swarmdns.admin.node;
 
+import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.authority.placement.GroupQuorum;
+import io.swarmdns.authority.placement.GroupRoster;
+import io.swarmdns.authority.problem.Problem;
+import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.problem.Remedy;
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.proto.EnrolledNode;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.NodeStatus;
+import io.swarmdns.proto.NodeStatus.Vote;
 import io.swarmdns.proto.SwarmStatus;
+import io.swarmdns.raft.log.LogHealth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Finds the placement groups whose voters tolerate fewer failures than an operator would expect.
-final class VoterWarnings {
-  private VoterWarnings() {}
+record VoterWarnings(AdminContext context, SwarmStatus status, List<GroupQuorum> quorums) {
+  /// Returns the voters of group 0.
+  static List<NodeMetadata> voters(SwarmStatus status) {
+    return status.getNodesList().stream()
+        .filter(node -> node.getVote() == Vote.VOTER || node.getVote() == Vote.LEADER)
+        .map(NodeStatus::getMetadata)
+        .toList();
+  }
+
+  List<Problem> all() {
+    var warnings = new ArrayList<Problem>();
+    var voters = voters(status);
+    var health = context.log().status().health();
+    // Skip these checks if the log is not running, because the voters are then unknown, or if disk
+    // space is low, because no node can then be added.
+    if (!voters.isEmpty() && health.isRunning() && !(health instanceof LogHealth.DiskShortage)) {
+      warnings.addAll(ofCount(voters.size()));
+      warnings.addAll(ofRegions(voters));
+    }
+    warnings.addAll(ofHandovers(voters));
+    return warnings;
+  }
+
+  private List<Problem> ofCount(int count) {
+    var warnings = new ArrayList<Problem>();
+    int wanted = status.getWantedVoters();
+    if (count < wanted) {
+      warnings.add(
+          new Problem(
+              ProblemKind.FEW_VOTERS,
+              "the cluster has only " + count + " of the desired " + wanted + " voters",
+              Remedy.clause("add primary nodes or witnesses (swarmctl token create)")));
+    }
+    if (count % 2 == 0) {
+      warnings.add(
+          new Problem(
+              ProblemKind.EVEN_VOTERS,
+              "the cluster has %s voters, and an even number tolerates no more failures than %s"
+                  .formatted(count, count - 1),
+              Remedy.clause("add a primary node or a witness")));
+    }
+    if (wanted > Settings.EMPTY.wantedVoters() && count >= wanted) {
+      ofSmallGroups(GroupRoster.tooSmallFor(context.clusterSettings(), wanted), wanted)
+          .ifPresent(warnings::add);
+    }
+    return warnings;
+  }
 
   /// Names the groups that have too few nodes for the wanted number of voters.
-  static Optional<String> ofSmallGroups(List<Integer> groups, int voters) {
-    return groups.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "too few nodes for %d voters in %s; add primary nodes or witnesses"
-                    .formatted(voters, describe(groups))
-                + (groups.equals(List.of(0))
-                    ? ""
-                    : ", and check --copies of swarmctl group spread"));
+  static Optional<Problem> ofSmallGroups(List<Integer> groups, int voters) {
+    if (groups.isEmpty()) {
+      return Optional.empty();
+    }
+    var copies = groups.equals(List.of(0)) ? "" : ", and check --copies of swarmctl group spread";
+    return Optional.of(
+        new Problem(
+            ProblemKind.SMALL_GROUPS,
+            "too few nodes for %d voters in %s".formatted(voters, describe(groups)),
+            Remedy.clause("add primary nodes or witnesses", copies)));
+  }
+
+  private List<Problem> ofHandovers(List<NodeMetadata> voters) {
+    var enrolled = context.clusterSettings().nodes();
+    return Stream.concat(
+            voters.stream().map(NodeMetadata::getName),
+            quorums.stream().flatMap(quorum -> quorum.possibleVoters().stream()))
+        .distinct()
+        .filter(
+            name -> enrolled.getOrDefault(name, EnrolledNode.getDefaultInstance()).getNonVoting())
+        .map(name ->
+            new Problem(
+                    ProblemKind.VOTE_HANDOVER,
+                    "node " + name + " is still handing over its votes",
+                    Remedy.clause("wait before you scale down"))
+                .about("node " + name))
+        .toList();
+  }
+
+  private List<Problem> ofRegions(List<NodeMetadata> voters) {
+    var regions = voters.stream().map(NodeMetadata::getRegion).distinct().toList();
+    if (voters.size() > 1 && regions.size() == 1) {
+      return List.of(
+          new Problem(
+              ProblemKind.ONE_REGION,
+              "all voters are in one region (%s), so no changes are possible if that region fails"
+                  .formatted(regions.getFirst()),
+              Remedy.clause("add a primary node or a witness in another region")));
+    }
+    var byGroup = new TreeMap<Integer, List<String>>();
+    byGroup.put(0, voters.stream().map(NodeMetadata::getName).toList());
+    quorums.forEach(quorum -> byGroup.put(quorum.group(), quorum.voters()));
+    return ofRegionMajorities(byGroup);
   }
 
   /// Returns a warning for each region whose failure would leave a group with several voters
   /// without a majority.
   ///
   /// @param voters the names of each group's voters
-  static List<String> ofRegions(SwarmStatus status, SortedMap<Integer, List<String>> voters) {
+  private List<Problem> ofRegionMajorities(Map<Integer, List<String>> voters) {
     var regions =
         status.getNodesList().stream()
             .filter(node -> !node.getNeverHeard())
@@ -42,7 +131,7 @@ final class VoterWarnings {
                     NodeMetadata::getRegion,
                     TreeMap::new,
                     Collectors.mapping(NodeMetadata::getName, Collectors.toSet())));
-    var warnings = new ArrayList<String>();
+    var warnings = new ArrayList<Problem>();
     regions.forEach((region, nodes) -> {
       var groups =
           voters.entrySet().stream()
@@ -51,8 +140,11 @@ final class VoterWarnings {
               .toList();
       if (!groups.isEmpty()) {
         warnings.add(
-            "region %s has a majority of the voters of %s, so changes stop if that region fails; run primary nodes or witnesses in three regions"
-                .formatted(region, describe(groups)));
+            new Problem(
+                ProblemKind.REGION_MAJORITY,
+                "region %s has a majority of the voters of %s, so changes stop if that region fails"
+                    .formatted(region, describe(groups)),
+                Remedy.clause("run primary nodes or witnesses in three regions")));
       }
     });
     return warnings;

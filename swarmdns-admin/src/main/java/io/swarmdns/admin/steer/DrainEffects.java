@@ -2,10 +2,14 @@ package io.swarmdns.admin.steer;
 
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.authority.health.Verdict;
+import io.swarmdns.authority.problem.Problem;
+import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.problem.Remedy;
 import io.swarmdns.authority.settings.DrainSettings;
 import io.swarmdns.authority.settings.SteeringSettings;
 import io.swarmdns.cluster.health.KnownPlan;
 import io.swarmdns.proto.TargetDrain;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.steer.Drains;
 import io.swarmdns.zone.steer.Pool;
 import io.swarmdns.zone.steer.Target;
@@ -57,7 +61,7 @@ final class DrainEffects {
   }
 
   /// Warns if a rule has no healthy target in service.
-  Optional<String> lastResort(KnownPlan known) {
+  Optional<Problem> lastResort(KnownPlan known) {
     for (var rule : known.plan().rules()) {
       var pools = rule.pools().stream().map(known.plan()::pool).toList();
       if (pools.stream()
@@ -66,25 +70,28 @@ final class DrainEffects {
         boolean areAllDrained =
             pools.stream().allMatch(pool -> inService(pool, known.zones()).findAny().isEmpty());
         return Optional.of(
-            "%s answers with targets that are %s, because no healthy target is in service in %s; end a drain, or add a standby pool"
-                .formatted(
-                    known.label(),
-                    areAllDrained ? "drained or forced down" : "down",
-                    String.join(", ", rule.pools())));
+            new Problem(
+                ProblemKind.NO_HEALTHY_TARGET,
+                "%s answers with targets that are %s, because no healthy target is in service in %s"
+                    .formatted(
+                        known.label(),
+                        areAllDrained ? "drained or forced down" : "down",
+                        String.join(", ", rule.pools())),
+                Remedy.clause("end a drain, or add a standby pool")));
       }
     }
     return Optional.empty();
   }
 
   /// Warns if a name still has a target of a drained pool, through another pool or a LUA record.
-  Optional<String> bypass(KnownPlan known) {
+  Optional<Problem> bypass(KnownPlan known) {
     return known.plan().pools().stream()
         .flatMap(pool -> bypass(pool, known.zones(), _ -> true).stream())
         .findFirst()
-        .map(text -> known.label() + ": " + text);
+        .map(problem -> problem.withMessage(known.label() + ": " + problem.message()));
   }
 
-  Optional<String> bypass(Pool pool, List<String> zones, Predicate<String> isWanted) {
+  Optional<Problem> bypass(Pool pool, List<String> zones, Predicate<String> isWanted) {
     var hosts =
         inService(pool, zones)
             .map(Target::host)
@@ -94,7 +101,14 @@ final class DrainEffects {
     return hosts.stream()
         .findFirst()
         .map(first ->
-            "pool %s serves %s, although pool %s is drained; to take these servers out of every pool and LUA record, run: swarmctl pool drain %2$s --reason TEXT"
-                .formatted(pool.name(), String.join(" ", hosts), drainedPools.get(first)));
+            new Problem(
+                ProblemKind.DRAIN_BYPASSED,
+                "pool %s serves %s, although pool %s is drained"
+                    .formatted(pool.name(), String.join(" ", hosts), drainedPools.get(first)),
+                Remedy.clause(
+                    "to take these servers out of every pool and LUA record, run: ",
+                    ShellCommand.of("swarmctl pool drain")
+                        .withAll(hosts)
+                        .with("--reason", "TEXT"))));
   }
 }

@@ -4,7 +4,9 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.problem.ProblemMessages;
 import io.swarmdns.authority.settings.DrainSettings;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.settings.SteeringSettings;
@@ -188,6 +190,7 @@ public record DrainHandler(AdminContext context) {
             Stream.concat(
                 effects.lastResort(known).filter(_ -> affects(started, known)).stream(),
                 effects.bypass(known).stream()))
+        .map(Problem::text)
         .distinct()
         .limit(WARNINGS_MAX)
         .forEach(reply::addWarnings);
@@ -262,8 +265,8 @@ public record DrainHandler(AdminContext context) {
   private boolean hasOwnDrains(String node) {
     return !node.equals(context.node())
         && context.gossip().apply(node).stream()
-            .flatMap(state -> state.metadata().getTroublesList().stream())
-            .anyMatch(warning -> warning.getCode().equals(ProblemKind.NODE_DRAINS.code()));
+            .anyMatch(
+                state -> ProblemMessages.isGossiped(ProblemKind.NODE_DRAINS, state.metadata()));
   }
 
   private String notDrained(Actor actor, String text, String zone) {

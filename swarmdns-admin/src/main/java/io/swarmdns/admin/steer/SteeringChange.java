@@ -3,6 +3,7 @@ package io.swarmdns.admin.steer;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.settings.DrainSettings;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
@@ -109,6 +110,7 @@ public final class SteeringChange {
             .toList();
     drains
         .bypass(pool.ownedBy(SteeringSettings.zone(key)), List.of(), host -> !known.contains(host))
+        .map(Problem::text)
         .ifPresent(reply::addWarnings);
     add(key, value.build());
   }

@@ -1,12 +1,15 @@
 package io.swarmdns.admin.steer;
 
 import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.problem.Remedy;
 import io.swarmdns.authority.settings.DrainSettings;
 import io.swarmdns.authority.settings.SteeringSettings;
 import io.swarmdns.proto.SettingKey;
-import io.swarmdns.proto.StatusWarning;
+import io.swarmdns.proto.TargetDrain;
 import io.swarmdns.proto.TargetSpec;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.steer.AddressGuard;
 import io.swarmdns.zone.steer.ClientMatch;
 import io.swarmdns.zone.steer.CountryCodes;
@@ -15,6 +18,7 @@ import io.swarmdns.zone.steer.Pool;
 import io.swarmdns.zone.steer.SteeringRule;
 import io.swarmdns.zone.steer.Target;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -26,22 +30,8 @@ public record SteeringWarnings(AdminContext context) {
   private static final int LISTED_MAX = 10;
 
   /// Returns the warnings for `swarmctl status`.
-  public Stream<StatusWarning> all() {
-    var drains =
-        DrainSettings.all(context.clusterSettings()).stream()
-            .map(drain ->
-                ProblemKind.DRAIN
-                    .warning(
-                        DrainSettings.describe(drain)
-                            + (drain.getUntilMillis() > 0
-                                    && drain.getUntilMillis() < context.clock().millis()
-                                ? ", which is overdue without a leader"
-                                : "")
-                            + "; to end that, run: "
-                            + DrainSettings.undrainCommand(drain))
-                    .toBuilder()
-                    .setZone(drain.getZone())
-                    .build());
+  public Stream<Problem> all() {
+    var drains = DrainSettings.all(context.clusterSettings()).stream().map(this::drained);
     var seen = new HashSet<List<SteeringRule>>();
     var rules =
         context.steering().plans().get().stream()
@@ -57,34 +47,54 @@ public record SteeringWarnings(AdminContext context) {
             first(
                 ProblemKind.DRAIN_BYPASSED,
                 plans.stream().flatMap(known -> effects.bypass(known).stream())),
-            first(ProblemKind.TARGET_DOWN, context.steering().pools().get().downTargets()),
+            firstMessages(ProblemKind.TARGET_DOWN, context.steering().pools().get().downTargets()),
             first(ProblemKind.TARGET_FORCED, forced()),
-            first(ProblemKind.RULE_CANNOT_MATCH, rules),
+            firstMessages(ProblemKind.RULE_CANNOT_MATCH, rules),
             drains)
         .flatMap(Function.identity());
   }
 
-  private static Stream<StatusWarning> first(ProblemKind kind, Stream<String> texts) {
-    var all = texts.distinct().sorted().toList();
-    return Stream.concat(
-            all.stream().limit(LISTED_MAX),
-            Stream.of("there are " + (all.size() - LISTED_MAX) + " more warnings of this kind")
-                .filter(_ -> all.size() > LISTED_MAX))
-        .map(kind::warning);
+  private Problem drained(TargetDrain drain) {
+    boolean isOverdue =
+        drain.getUntilMillis() > 0 && drain.getUntilMillis() < context.clock().millis();
+    var problem =
+        new Problem(
+            ProblemKind.DRAIN,
+            DrainSettings.describe(drain)
+                + (isOverdue ? ", which is overdue without a leader" : ""),
+            Remedy.clause("to end that, run: ", DrainSettings.undrainCommand(drain)));
+    return drain.getZone().isEmpty() ? problem : problem.inZone(ZoneId.parse(drain.getZone()));
   }
 
-  private Stream<String> forced() {
+  private static Stream<Problem> firstMessages(ProblemKind kind, Stream<String> messages) {
+    return first(kind, messages.map(message -> new Problem(kind, message, Remedy.NONE)));
+  }
+
+  private static Stream<Problem> first(ProblemKind kind, Stream<Problem> problems) {
+    var all = problems.distinct().sorted(Comparator.comparing(Problem::text)).toList();
+    if (all.size() <= LISTED_MAX) {
+      return all.stream();
+    }
+    var more = "there are " + (all.size() - LISTED_MAX) + " more warnings of this kind";
+    return Stream.concat(
+        all.stream().limit(LISTED_MAX), Stream.of(new Problem(kind, more, Remedy.NONE)));
+  }
+
+  private Stream<Problem> forced() {
     return new SteeringSettings(context.clusterSettings())
         .all(SettingKey.Kind.POOL).stream()
             .flatMap(pool ->
                 pool.getSteering().getPool().getTargetsList().stream()
                     .filter(target -> target.getState() != TargetSpec.State.AUTO)
                     .map(target ->
-                        "target %s of %s is forced %s; see swarmctl pool force --help"
-                            .formatted(
-                                target.getAddress(),
-                                SteeringSettings.describe(pool.getKey()),
-                                target.getState().name().toLowerCase(Locale.ROOT))));
+                        new Problem(
+                            ProblemKind.TARGET_FORCED,
+                            "target %s of %s is forced %s"
+                                .formatted(
+                                    target.getAddress(),
+                                    SteeringSettings.describe(pool.getKey()),
+                                    target.getState().name().toLowerCase(Locale.ROOT)),
+                            Remedy.clause("see swarmctl pool force --help"))));
   }
 
   /// Host names are resolved only when they are checked, so only refused addresses are found.

@@ -12,6 +12,7 @@ import io.swarmdns.admin.zone.edit.ViewWarnings;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.notify.NotifyAction;
 import io.swarmdns.authority.notify.SecondaryReply;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SettingsWriter;
@@ -138,7 +139,7 @@ public record PrivacyHandler(AdminContext context, GroupHandlerRegistry groups) 
   }
 
   private ZonePrivacyReply withWarnings(ZonePrivacyReply.Builder reply, ZoneId zone) {
-    new ValidationWarnings(context).of(zone).ifPresent(reply::addWarnings);
+    new ValidationWarnings(context).of(zone).map(Problem::text).ifPresent(reply::addWarnings);
     return reply.addAllWarnings(new ViewWarnings(context).ofContent(zone)).build();
   }
 }

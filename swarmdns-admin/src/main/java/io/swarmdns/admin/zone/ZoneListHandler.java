@@ -10,6 +10,7 @@ import io.swarmdns.admin.rpc.HistoryAccess;
 import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.admin.zone.edit.ViewWarnings;
 import io.swarmdns.authority.guard.GuardWarnings;
+import io.swarmdns.authority.problem.ProblemMessages;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.DeletedZone;
 import io.swarmdns.proto.ListDeletedZonesReply;
@@ -18,6 +19,7 @@ import io.swarmdns.proto.ListZonesReply;
 import io.swarmdns.proto.ListZonesRequest;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.StatusWarning;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.zone.name.ZoneId;
@@ -47,16 +49,17 @@ public record ZoneListHandler(AdminContext context, GroupHandlerRegistry groupHa
     var info =
         ZoneInfoHandler.pending(context, zone)
             .orElseGet(() -> groupHandlers.current().zones().get(zone));
-    return request.getWarnings()
-        ? info.toBuilder()
-            .addAllWarnings(new ViewWarnings(context).about(zone))
-            .addAllWarnings(
-                new GuardWarnings(context.clusterSettings(), context.clock().millis())
-                    .all()
-                    .filter(each -> each.getZone().equals(zone.toString()))
-                    .toList())
-            .build()
-        : info;
+    return request.getWarnings() ? info.toBuilder().addAllWarnings(warnings(zone)).build() : info;
+  }
+
+  private List<StatusWarning> warnings(ZoneId zone) {
+    var ofGuards =
+        new GuardWarnings(context.clusterSettings(), context.clock().millis())
+            .all()
+            .filter(each -> each.zone().equals(Optional.of(zone)));
+    return Stream.concat(new ViewWarnings(context).about(zone).stream(), ofGuards)
+        .map(ProblemMessages::toWarning)
+        .toList();
   }
 
   public ListZonesReply list(ListZonesRequest request) {

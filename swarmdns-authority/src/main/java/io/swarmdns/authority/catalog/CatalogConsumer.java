@@ -222,7 +222,7 @@ final class CatalogConsumer {
           now.getProblem());
     }
     if (now.getRemovalsWaiting() > 0 && now.getRemovalsWaiting() != before.getRemovalsWaiting()) {
-      LOG.error("{}", CatalogWarnings.removalsWaiting(catalog.toString(), now));
+      LOG.error("{}", CatalogWarnings.removalsWaiting(catalog.toString(), now).text());
     }
     if (now.getWarningCount() > 0 && !now.getWarningsList().equals(before.getWarningsList())) {
       LOG.warn(

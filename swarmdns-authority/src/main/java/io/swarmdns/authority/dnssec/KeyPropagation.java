@@ -103,8 +103,7 @@ public record KeyPropagation(DnskeyCheck servers) {
       return setting;
     }
     for (var server : lagging) {
-      var advice = LaggingServers.advice(cluster, server);
-      LOG.warn("the key rollover of {} is waiting for {}", zone.id(), advice);
+      LOG.warn("{}", LaggingServers.problem(cluster, server, List.of(zone.id())).text());
     }
     var next = setTimers(setting, isDue, nowMillis).toBuilder().clearLaggingServers();
     return (isRecorded ? next.addAllLaggingServers(lagging) : next).build();

@@ -2,11 +2,15 @@ package io.swarmdns.authority.dnssec;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.dnssec.keys.ZoneKeys;
+import io.swarmdns.authority.problem.Problem;
+import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.problem.Remedy;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;
 import io.swarmdns.proto.SigningKey.Stage;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.Delegations;
 import io.swarmdns.zone.sign.KeyData;
@@ -97,24 +101,41 @@ public record KnownDs(ZoneId id, SignedZone zone) {
 
   /// Returns a warning if the DS records break the chain of trust, and for each DS record that has
   /// the tag of a key but a wrong digest.
-  public List<String> warnings() {
-    var warnings = new ArrayList<String>();
+  public List<Problem> warnings() {
+    var warnings = new ArrayList<Problem>();
+    var showDs = ShellCommand.of("swarmctl dnssec ds", id);
     if (isBroken() && matchesForeignKey()) {
       warnings.add(
-          "the parent zone has DS records only for the other operator of %s; add the records from swarmctl dnssec ds %1$s before you list this cluster's name servers"
-              .formatted(id));
+          problem(
+              "the parent zone has DS records only for the other operator of " + id,
+              Remedy.clause(
+                  "add the records from ",
+                  showDs,
+                  " before you list this cluster's name servers")));
     } else if (isBroken()) {
       warnings.add(
-          "validating resolvers reject %s, because %s match no key that signs its DNSKEY RRset; replace them at your registrar with the output of swarmctl dnssec ds %1$s, or remove them"
-              .formatted(id, text()));
+          problem(
+              "validating resolvers reject %s, because %s match no key that signs its DNSKEY RRset"
+                  .formatted(id, text()),
+              Remedy.clause(
+                  "replace them at your registrar with the output of ",
+                  showDs,
+                  ", or remove them")));
     }
-    zone.getParentKeysList().stream()
-        .filter(tag -> tag >= NO_MATCH)
-        .forEach(tag ->
-            warnings.add(
-                "the parent zone's DS record for key %d of %s has a wrong digest, digest type or algorithm; replace it with the output of swarmctl dnssec ds %2$s"
-                    .formatted(tag - NO_MATCH, id)));
+    for (int tag : zone.getParentKeysList()) {
+      if (tag >= NO_MATCH) {
+        warnings.add(
+            problem(
+                "the parent zone's DS record for key %d of %s has a wrong digest, digest type or algorithm"
+                    .formatted(tag - NO_MATCH, id),
+                Remedy.clause("replace it with the output of ", showDs)));
+      }
+    }
     return warnings;
+  }
+
+  private Problem problem(String message, Remedy remedy) {
+    return new Problem(ProblemKind.DNSSEC, message, remedy).inZone(id);
   }
 
   /// Returns the number of signed zones whose DS records break the chain of trust.

@@ -1,10 +1,14 @@
 package io.swarmdns.authority.dnssec;
 
 import io.swarmdns.authority.notify.NotifySet;
+import io.swarmdns.authority.problem.Problem;
+import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.problem.Remedy;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.proto.Role;
 import io.swarmdns.proto.SignedZone;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 
@@ -45,11 +49,19 @@ public record LaggingServers(Settings cluster, ZoneId zone) {
         .anyMatch(secondary -> secondary.address().toString().equals(server));
   }
 
-  /// Describes a lagging server and the remedy, as the object of "is waiting for".
-  public static String advice(Settings cluster, String server) {
+  /// Returns the problem that a lagging server delays the key rollovers of one or more zones.
+  public static Problem problem(Settings cluster, String server, List<ZoneId> zones) {
     boolean isNode = cluster.nodes().containsKey(server);
-    return ("%s %s, which was unreachable or out of date at the last check and may still serve old"
-            + " keys; repair it or, if it no longer answers queries, run swarmctl %s remove %2$s")
-        .formatted(isNode ? "node" : "secondary server", server, isNode ? "node" : "secondary");
+    var more = zones.size() > 1 ? " (and of " + (zones.size() - 1) + " more)" : "";
+    var message =
+        "the key rollover of %s%s is waiting for %s %s, which was unreachable or out of date at the last check and may still serve old keys"
+            .formatted(zones.getFirst(), more, isNode ? "node" : "secondary server", server);
+    var removal =
+        ShellCommand.of(isNode ? "swarmctl node remove" : "swarmctl secondary remove", server);
+    return new Problem(
+            ProblemKind.ROLLOVER_DELAYED,
+            message,
+            Remedy.clause("repair it or, if it no longer answers queries, run ", removal))
+        .about("server " + server);
   }
 }

@@ -71,7 +71,7 @@ public final class ParentDsMonitor {
     new KnownDs(zone, next)
         .warnings().stream()
             .filter(each -> !before.contains(each))
-            .forEach(each -> LOG.error("{}", each));
+            .forEach(each -> LOG.error("{}", each.text()));
     if (!lookup.failures().isEmpty()
         && (last == null || !last.failures().equals(lookup.failures()))) {
       LOG.warn(

@@ -5,13 +5,15 @@ import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.client.RRsetClient.Result;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.client.TransferFailed;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.problem.Remedy;
 import io.swarmdns.authority.settings.ViewSettings;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.ZoneLocator;
-import io.swarmdns.proto.StatusWarning;
 import io.swarmdns.proto.View;
 import io.swarmdns.proto.ZoneSigning;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
@@ -212,22 +214,27 @@ public record ParentZones(
   /// Returns a warning if the zone's parent is in this cluster, is signed or about to be signed,
   /// and has no NS records for the zone. The parent then proves that no delegation exists, so
   /// resolvers expect the parent's signatures on the child's records.
-  public Optional<String> missingDelegation(ZoneId zone) {
+  public Optional<Problem> missingDelegation(ZoneId zone) {
     return localParent(zone)
         .filter(parent -> !parent.delegates())
         .filter(parent ->
             parent.isSigned() || locator.settings().get().signedZone(parent.zone()).isPresent())
         .map(parent ->
-            "the signed zone %s does not delegate %s, so validating resolvers reject that zone; %s"
-                .formatted(parent.zone(), zone, advice(parent.zone(), zone)));
+            new Problem(
+                    ProblemKind.MISSING_DELEGATION,
+                    "the signed zone %s does not delegate %s, so validating resolvers reject that zone"
+                        .formatted(parent.zone(), zone),
+                    remedy(parent.zone(), zone))
+                .inZone(zone));
   }
 
-  private String advice(ZoneId parent, ZoneId child) {
+  private Remedy remedy(ZoneId parent, ZoneId child) {
     return reveals(parent, child)
-        ? "configure a negative trust anchor (RFC 7646) for it in your resolvers, or delegate it in"
-            + " an overlay of the parent zone"
-        : "add its name servers with: swarmctl record add %s %s NS NAME-SERVER"
-            .formatted(parent, child.origin());
+        ? Remedy.clause(
+            "configure a negative trust anchor (RFC 7646) for it in your resolvers, or delegate it in an overlay of the parent zone")
+        : Remedy.clause(
+            "add its name servers with: ",
+            ShellCommand.of("swarmctl record add", parent, child.origin(), "NS", "NAME-SERVER"));
   }
 
   /// Returns the warnings of [#missingDelegation] for the zones at or below a zone, in every view
@@ -236,12 +243,13 @@ public record ParentZones(
     return children()
         .filter(zone -> zone.origin().isAtOrBelow(top.origin()))
         .filter(zone -> top.isInDefaultView() || zone.view().equals(top.view()))
-        .flatMap(zone -> missingDelegation(zone).stream());
+        .flatMap(zone -> missingDelegation(zone).stream())
+        .map(Problem::text);
   }
 
   /// Returns the warnings for all zones that their parents should delegate. Omits those that only
   /// the resolvers can fix, because such a warning would never end.
-  public Stream<StatusWarning> missingDelegations() {
+  public Stream<Problem> missingDelegations() {
     // Thousands of zones are directly below a few top-level domains, which are rarely zones here.
     var isEnclosed = new HashMap<DomainName, Boolean>();
     return children()
@@ -253,7 +261,6 @@ public record ParentZones(
         .flatMap(zone ->
             missingDelegation(zone)
                 .filter(_ -> enclosing(zone).filter(parent -> reveals(parent, zone)).isEmpty())
-                .map(text -> ProblemKind.MISSING_DELEGATION.warning(zone, text))
                 .stream());
   }
 

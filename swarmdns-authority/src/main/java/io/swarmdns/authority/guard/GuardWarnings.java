@@ -1,12 +1,13 @@
 package io.swarmdns.authority.guard;
 
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.problem.Remedy;
 import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.PrimaryContact;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
-import io.swarmdns.proto.StatusWarning;
 import io.swarmdns.zone.name.ZoneId;
 import java.time.Duration;
 import java.util.function.Function;
@@ -16,30 +17,31 @@ import java.util.stream.Stream;
 public record GuardWarnings(Settings settings, long nowMillis) {
   private static final Duration REFUSAL_SHOWN = Duration.ofHours(1);
 
-  public Stream<StatusWarning> all() {
+  public Stream<Problem> all() {
     var suspended =
         settings.all(Kind.GUARD_SUSPENSION).stream()
             .filter(each -> each.getGuardEvent().getTimeMillis() > nowMillis)
             .map(each ->
-                ProblemKind.GUARD_SUSPENDED.warning(
-                    zone(each), Protection.describeSuspension(each)));
+                problem(
+                    ProblemKind.GUARD_SUSPENDED, zone(each), Protection.describeSuspension(each)));
     return Stream.of(heldTransfers(), refusals(), suspended).flatMap(Function.identity());
   }
 
-  public Stream<StatusWarning> refusals() {
+  public Stream<Problem> refusals() {
     return settings.all(Kind.GUARD_REFUSAL).stream()
         .filter(each -> nowMillis - each.getGuardEvent().getTimeMillis() < REFUSAL_SHOWN.toMillis())
         .filter(each ->
             Protection.of(settings, zone(each)).hasGuards()
                 && settings.primaryContact(zone(each)).filter(PrimaryContact::getHeld).isEmpty())
-        .map(each -> ProblemKind.GUARD_REFUSAL.warning(zone(each), ofRefusal(each)));
+        .map(each -> problem(ProblemKind.GUARD_REFUSAL, zone(each), ofRefusal(each)));
   }
 
-  public Stream<StatusWarning> heldTransfers() {
+  public Stream<Problem> heldTransfers() {
     return settings.all(Kind.PRIMARY_CONTACT).stream()
         .filter(each -> each.getPrimaryContact().getHeld())
         .map(each ->
-            ProblemKind.TRANSFER_HELD.warning(
+            problem(
+                ProblemKind.TRANSFER_HELD,
                 ZoneId.parse(each.getKey().getName()),
                 "zone %s keeps its last version, because %s"
                     .formatted(each.getKey().getName(), each.getPrimaryContact().getFailure())));
@@ -54,6 +56,11 @@ public record GuardWarnings(Settings settings, long nowMillis) {
             event.getAuthor(),
             EffectText.time(event.getTimeMillis()),
             event.getText());
+  }
+
+  /// The settings store the reason of a refusal as one text, which includes any specific remedy.
+  private static Problem problem(ProblemKind kind, ZoneId zone, String message) {
+    return new Problem(kind, message, Remedy.NONE).inZone(zone);
   }
 
   private static ZoneId zone(Setting event) {

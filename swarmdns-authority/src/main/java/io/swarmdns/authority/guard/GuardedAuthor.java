@@ -2,6 +2,7 @@ package io.swarmdns.authority.guard;
 
 import io.swarmdns.authority.settings.Guard;
 import io.swarmdns.authority.settings.Protection;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.Set;
 
@@ -50,8 +51,8 @@ public record GuardedAuthor(
   String remedy(Guard guard, ZoneId zone) {
     var command =
         guard == Guard.LOCKED
-            ? "swarmctl record unlock %s NAME TYPE".formatted(zone)
-            : "swarmctl zone set %s --suspend %s".formatted(zone, guard);
+            ? ShellCommand.of("swarmctl record unlock", zone, "NAME", "TYPE")
+            : ShellCommand.of("swarmctl zone set", zone, "--suspend", guard);
     return "if this is intended, "
         + switch (channel) {
           case COMMAND, REVERT, CLUSTER ->
@@ -67,16 +68,17 @@ public record GuardedAuthor(
                   + command
                   + (guard == Guard.LOCKED || tsigKey.isEmpty()
                       ? ""
-                      : "; for a DHCP server, use --exempt-key " + tsigKey)
+                      : "; for a DHCP server, use " + ShellCommand.of("--exempt-key", tsigKey))
                   + controllerAdvice(guard, "--controller-key", tsigKey);
           case FILE -> "run " + command + ", and reload the zone files";
-          case TRANSFER -> "run: swarmctl zone transfer %s --override %s".formatted(zone, guard);
+          case TRANSFER ->
+              "run: " + ShellCommand.of("swarmctl zone transfer", zone, "--override", guard);
         };
   }
 
   private static String controllerAdvice(Guard guard, String option, String key) {
     return guard == Guard.IN_USE && !key.isEmpty()
-        ? "; for a program that retires names, use " + option + " " + key
+        ? "; for a program that retires names, use " + ShellCommand.of(option, key)
         : "";
   }
 }

@@ -1,11 +1,15 @@
 package io.swarmdns.authority.placement;
 
+import io.swarmdns.authority.problem.Problem;
+import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.problem.Remedy;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.GroupPart;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.PlacedGroup;
 import io.swarmdns.proto.QuorumReport;
 import io.swarmdns.proto.Role;
+import io.swarmdns.system.ShellCommand;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -160,38 +164,36 @@ public record GroupQuorum(int group, PlacedGroup placed, List<Holder> holders, S
   ///
   /// @param lost a node that is about to be removed, so the group must not be recovered from that
   ///   node; empty for none
-  public String recoveryCommand(String lost) {
+  public ShellCommand recoveryCommand(String lost) {
     return sources().stream()
         .map(Holder::name)
         .filter(name -> !name.equals(lost))
         .findFirst()
-        .map(name -> "swarmctl group recover " + group + " --from " + name)
+        .map(name -> ShellCommand.of("swarmctl group recover", group, "--from", name))
         .orElseGet(() -> restoreCommand(group));
   }
 
   /// Returns the command that restores a group from a backup when no node has a copy.
-  public static String restoreCommand(int group) {
-    return "swarmctl group recover " + group + " --from-backup --key FILE";
+  public static ShellCommand restoreCommand(int group) {
+    return ShellCommand.of("swarmctl group recover", group, "--from-backup", "--key", "FILE");
   }
 
-  public static String cutCommand(int group, String node, long index) {
-    return "swarmctl group recover " + group + " --from " + node + " --cut-before " + index;
+  public static ShellCommand cutCommand(int group, String node, long index) {
+    return ShellCommand.of("swarmctl group recover", group, "--from", node, "--cut-before", index);
   }
 
   /// Returns a warning if the group cannot accept changes, if the leader cannot reach a member, or
   /// if the group is waiting for a placement step.
-  public Optional<String> warning() {
+  public Optional<Problem> warning() {
     var subject = "placement group " + group;
     var port = "TCP port " + ports;
     if (isLeaderless()) {
       return Optional.of(
-          subject
-              + " has no leader, so its zones cannot be changed. Its voters ("
-              + describe(voters())
-              + ") use "
-              + port
-              + ". "
-              + leaderAdvice());
+          problem(
+              ProblemKind.GROUP_WITHOUT_LEADER,
+              "%s has no leader, so its zones cannot be changed. Its voters (%s) use %s"
+                  .formatted(subject, describe(voters()), port),
+              leaderRemedy()));
     }
     var cutOff =
         alive(report -> report.getLeaderless() && report.getHaltedIndex() == 0).stream()
@@ -199,34 +201,39 @@ public record GroupQuorum(int group, PlacedGroup placed, List<Holder> holders, S
             .toList();
     if (hasLeader() && !cutOff.isEmpty()) {
       return Optional.of(
-          "the leader of "
-              + subject
-              + " cannot reach "
-              + describe(cutOff)
-              + ". Check the disk of each affected node, and check that the voters ("
-              + describe(voters())
-              + ") can connect to "
-              + port);
+          problem(
+              ProblemKind.PLACEMENT_GROUP,
+              "the leader of " + subject + " cannot reach " + describe(cutOff),
+              Remedy.sentence(
+                  "Check the disk of each affected node, and check that the voters (%s) can connect to %s"
+                      .formatted(describe(voters()), port))));
     }
-    return pendingStep().map(what -> subject + " is waiting for " + what);
+    return pendingStep()
+        .map(what ->
+            problem(ProblemKind.PLACEMENT_GROUP, subject + " is waiting for " + what, Remedy.NONE));
+  }
+
+  private Problem problem(ProblemKind kind, String message, Remedy remedy) {
+    return new Problem(kind, message, remedy).about("group " + group);
   }
 
   private static boolean isFull(Holder holder) {
     return holder.alive() && holder.metadata().filter(NodeMetadata::getDiskFull).isPresent();
   }
 
-  private String leaderAdvice() {
+  private Remedy leaderRemedy() {
     if (!halted().isEmpty()) {
-      return "See the warning about a software defect";
+      return Remedy.sentence("See the warning about a software defect");
     }
     // A node whose log is not running reports no vote, although its copy may be intact.
     var full = holders.stream().filter(GroupQuorum::isFull).map(Holder::name).toList();
     if (!full.isEmpty()) {
-      return "Free disk space on " + describe(full);
+      return Remedy.sentence("Free disk space on ", describe(full));
     }
     return hasMajorityWithout("")
-        ? "Check that they reach each other on that port and have free disk space"
-        : "Start the silent voters. If they are permanently lost, run: " + recoveryCommand("");
+        ? Remedy.sentence("Check that they reach each other on that port and have free disk space")
+        : Remedy.sentence(
+            "Start the silent voters. If they are permanently lost, run: ", recoveryCommand(""));
   }
 
   private Optional<String> pendingStep() {

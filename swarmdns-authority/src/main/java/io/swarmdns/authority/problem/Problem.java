@@ -1,21 +1,64 @@
 package io.swarmdns.authority.problem;
 
-import io.swarmdns.proto.NodeTrouble;
+import io.swarmdns.proto.ClusterProblem.Severity;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.system.TaskFailure;
+import io.swarmdns.zone.name.ZoneId;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 
-/// A problem that this node reports about itself.
+/// A condition that needs an operator's attention. [ProblemMessages] converts problems to and from
+/// the messages of gossip and of the admin API.
 ///
+/// @param kind empty if the table lacks the code, for example because a newer node has sent it
 /// @param releasedCode see [ProblemKind#releasedCode]
-/// @param subject a type and a name, such as `group 3`; empty if the node is the subject
-/// @param advice the action that the operator should take
+/// @param subject a type and a name, such as `group 3`; empty if the zone, the nodes or the cluster
+///   are the subject
+/// @param message the condition, without the remedy
+/// @param nodes the nodes that report the problem about themselves
+/// @param sinceMillis the start time; 0 if it is unknown
 public record Problem(
-    ProblemKind kind, String releasedCode, String subject, String description, String advice) {
-  public Problem(ProblemKind kind, String description) {
-    this(kind, description, kind.remedy());
+    Optional<ProblemKind> kind,
+    String releasedCode,
+    String subject,
+    String message,
+    Remedy remedy,
+    List<String> nodes,
+    Optional<ZoneId> zone,
+    long sinceMillis) {
+  public static final Comparator<Problem> MOST_SEVERE_FIRST =
+      Comparator.comparing(Problem::severity).reversed();
+
+  public Problem {
+    nodes = List.copyOf(nodes);
   }
 
-  public Problem(ProblemKind kind, String description, String advice) {
-    this(kind, kind.releasedCode(), "", description, advice);
+  /// Creates a problem with the general remedy of its kind.
+  public Problem(ProblemKind kind, String message) {
+    this(kind, message, kind.remedy());
+  }
+
+  /// @param remedy a remedy that needs no [ShellCommand]
+  public Problem(ProblemKind kind, String message, String remedy) {
+    this(kind, message, Remedy.of(remedy));
+  }
+
+  public Problem(ProblemKind kind, String message, Remedy remedy) {
+    this(
+        Optional.of(kind),
+        kind.releasedCode(),
+        "",
+        message,
+        remedy,
+        List.of(),
+        Optional.empty(),
+        0);
+  }
+
+  /// Returns a warning that has no kind, because it never appears in the cluster's status.
+  public static Problem unlisted(String code, String message, Remedy remedy) {
+    return new Problem(Optional.empty(), code, "", message, remedy, List.of(), Optional.empty(), 0);
   }
 
   public static Problem of(TaskFailure failure) {
@@ -26,24 +69,57 @@ public record Problem(
   }
 
   public Problem about(String newSubject) {
-    return new Problem(kind, releasedCode, newSubject, description, advice);
+    return new Problem(kind, releasedCode, newSubject, message, remedy, nodes, zone, sinceMillis);
+  }
+
+  public Problem inZone(ZoneId id) {
+    return new Problem(
+        kind, releasedCode, subject, message, remedy, nodes, Optional.of(id), sinceMillis);
+  }
+
+  public Problem reportedBy(String node) {
+    return new Problem(
+        kind, releasedCode, subject, message, remedy, List.of(node), zone, sinceMillis);
+  }
+
+  public Problem since(long millis) {
+    return new Problem(kind, releasedCode, subject, message, remedy, nodes, zone, millis);
+  }
+
+  public Problem withMessage(String newMessage) {
+    return new Problem(kind, releasedCode, subject, newMessage, remedy, nodes, zone, sinceMillis);
   }
 
   public Problem withReleasedCode(String code) {
-    return new Problem(kind, code, subject, description, advice);
+    return new Problem(kind, code, subject, message, remedy, nodes, zone, sinceMillis);
   }
 
+  public boolean is(ProblemKind wanted) {
+    return kind.equals(Optional.of(wanted));
+  }
+
+  /// Returns the code in the list of problems and in the metrics.
+  public String code() {
+    return kind.map(ProblemKind::code).orElse(releasedCode.isEmpty() ? "unknown" : releasedCode);
+  }
+
+  public Severity severity() {
+    return kind.map(ProblemKind::severity).orElse(Severity.WARNING);
+  }
+
+  /// Returns the subject, or else the zone, the nodes or the cluster.
+  String effectiveSubject() {
+    if (!subject.isEmpty()) {
+      return subject;
+    }
+    if (zone.isPresent()) {
+      return "zone " + zone.get();
+    }
+    return nodes.isEmpty() ? "cluster" : "node " + String.join(", ", nodes);
+  }
+
+  /// Returns the message and the remedy, for logs and for the warnings of replies.
   public String text() {
-    return description + ". " + advice;
-  }
-
-  public NodeTrouble toMessage(long sinceMillis) {
-    return NodeTrouble.newBuilder()
-        .setCode(releasedCode)
-        .setSubject(subject)
-        .setText(text())
-        .setRemedyLength(advice.length())
-        .setSinceMillis(sinceMillis)
-        .build();
+    return message + remedy.ending();
   }
 }

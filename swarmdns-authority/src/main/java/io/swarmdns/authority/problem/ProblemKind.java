@@ -5,8 +5,6 @@ import static io.swarmdns.proto.ClusterProblem.Severity.INFO;
 import static io.swarmdns.proto.ClusterProblem.Severity.WARNING;
 
 import io.swarmdns.proto.ClusterProblem.Severity;
-import io.swarmdns.proto.StatusWarning;
-import io.swarmdns.zone.name.ZoneId;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -648,19 +646,5 @@ public enum ProblemKind {
   /// The dedicated rule in config/alerts.yaml, or empty if the rule for the severity applies.
   public Optional<String> alert() {
     return Optional.of(alert).filter(name -> !name.isEmpty());
-  }
-
-  /// Returns a warning about the whole cluster.
-  public StatusWarning warning(String text) {
-    return warning("", text);
-  }
-
-  public StatusWarning warning(ZoneId zone, String text) {
-    return warning(text).toBuilder().setZone(zone.toString()).build();
-  }
-
-  /// @param subject a type and a name, such as `group 3`
-  public StatusWarning warning(String subject, String text) {
-    return StatusWarning.newBuilder().setCode(code()).setSubject(subject).setText(text).build();
   }
 }

@@ -1,4 +1,4 @@
-/// The kinds of problems that a cluster reports. Start reading with [ProblemKind].
+/// The problems that a cluster reports. Start reading with [Problem] and [ProblemKind].
 @NullMarked
 package io.swarmdns.authority.problem;
 

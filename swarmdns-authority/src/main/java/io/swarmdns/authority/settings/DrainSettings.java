@@ -4,6 +4,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.TargetDrain;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.steer.Drains;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -76,10 +77,11 @@ public final class DrainSettings {
     return Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS);
   }
 
-  public static String undrainCommand(TargetDrain drain) {
-    return "swarmctl pool undrain "
-        + name(drain)
-        + (drain.getZone().isEmpty() ? "" : " --zone " + drain.getZone())
-        + (drain.getNode().isEmpty() ? "" : " --this-node");
+  public static ShellCommand undrainCommand(TargetDrain drain) {
+    var command = ShellCommand.of("swarmctl pool undrain", name(drain));
+    if (!drain.getZone().isEmpty()) {
+      command = command.with("--zone", drain.getZone());
+    }
+    return drain.getNode().isEmpty() ? command : command.with("--this-node");
   }
 }

@@ -1,10 +1,12 @@
 package io.swarmdns.authority.settings;
 
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.problem.Remedy;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
-import io.swarmdns.proto.StatusWarning;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,26 +29,34 @@ public record ZoneReservations(Settings settings) {
 
   /// Explains a refusal, and names the remedies.
   public static String reason(ZoneId zone) {
-    return "zone %s is reserved until swarmctl apply has configured it; repeat an interrupted run, or give it up with: swarmctl zone unreserve %1$s"
-        .formatted(zone);
+    return reserved(zone).text();
+  }
+
+  private static Problem reserved(ZoneId zone) {
+    return new Problem(
+            ProblemKind.ZONE_RESERVED,
+            "zone " + zone + " is reserved until swarmctl apply has configured it",
+            Remedy.clause(
+                "repeat an interrupted run, or give it up with: ",
+                ShellCommand.of("swarmctl zone unreserve", zone)))
+        .inZone(zone);
   }
 
   /// Reports the abandoned reservations.
-  public Stream<StatusWarning> warnings(long nowMillis) {
+  public Stream<Problem> warnings(long nowMillis) {
     return settings.all(Kind.RESERVED_ZONE).stream()
         .filter(each -> nowMillis - each.getReservedZone().getSinceMillis() > USUAL_MAX.toMillis())
         .map(ZoneReservations::warning);
   }
 
-  private static StatusWarning warning(Setting setting) {
-    var zone = ZoneId.parse(setting.getKey().getName());
+  private static Problem warning(Setting setting) {
+    var reserved = reserved(ZoneId.parse(setting.getKey().getName()));
     var reservation = setting.getReservedZone();
-    return ProblemKind.ZONE_RESERVED.warning(
-        zone,
+    return reserved.withMessage(
         "updates and transfers have been refused since the run by %s at %s: %s"
             .formatted(
                 reservation.getAuthor(),
                 Instant.ofEpochSecond(reservation.getSinceMillis() / 1_000),
-                reason(zone)));
+                reserved.message()));
   }
 }

@@ -11,7 +11,7 @@ class CatalogWarningsTest {
   @CsvSource({"1000, false", "1001, true"})
   void theWarningMentionsTheUndeleteLimit(int waiting, boolean isSaid) {
     var standing = CatalogStanding.newBuilder().setMembers(5_000).setRemovalsWaiting(waiting);
-    var text = CatalogWarnings.removalsWaiting("catalog.example.", standing.build());
+    var text = CatalogWarnings.removalsWaiting("catalog.example.", standing.build()).text();
     assertEquals(isSaid, text.contains("only the last 1000 zones"), text);
   }
 }

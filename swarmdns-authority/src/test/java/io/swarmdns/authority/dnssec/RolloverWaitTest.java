@@ -11,6 +11,7 @@ import io.swarmdns.authority.dnssec.DnssecOperations.KeyRole;
 import io.swarmdns.authority.dnssec.keys.ZoneKeys;
 import io.swarmdns.authority.dnssec.operator.ExternalKeyOperations;
 import io.swarmdns.authority.dnssec.operator.SigningReport;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.ZoneHistory;
@@ -22,7 +23,6 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningPolicy;
-import io.swarmdns.proto.StatusWarning;
 import io.swarmdns.proto.ZoneSigning;
 import io.swarmdns.zone.sign.KeyData;
 import io.swarmdns.zone.sign.SigningAlgorithm;
@@ -115,9 +115,7 @@ class RolloverWaitTest {
 
   private List<String> clusterWarnings() {
     return new SigningReport(cluster.settings())
-        .problems(Instant.ofEpochMilli(cluster.nowMillis())).stream()
-            .map(StatusWarning::getText)
-            .toList();
+        .problems(Instant.ofEpochMilli(cluster.nowMillis())).stream().map(Problem::text).toList();
   }
 
   private String zsks() {

@@ -35,7 +35,7 @@ class GroupQuorumTest {
   }
 
   private static void assertWarns(GroupQuorum quorum, String... parts) {
-    var warning = quorum.warning().orElseThrow();
+    var warning = quorum.warning().orElseThrow().text();
     for (var part : parts) {
       assertTrue(warning.contains(part), warning);
     }
@@ -68,7 +68,7 @@ class GroupQuorumTest {
     var quorum =
         quorum(holder("a", true, cutOff), holder("b", true, cutOff), holder("c", true, cutOff));
     assertWarns(quorum, "port 7534", "reach each other");
-    assertFalse(quorum.warning().orElseThrow().contains("recover"));
+    assertFalse(quorum.warning().orElseThrow().text().contains("recover"));
   }
 
   @Test
@@ -96,7 +96,7 @@ class GroupQuorumTest {
         quorum(
             holder("a", true, listener.setLastIndex(5)),
             holder("b", true, listener.setLastIndex(9)));
-    assertEquals("swarmctl group recover 2 --from b", quorum.recoveryCommand(""));
+    assertEquals("swarmctl group recover 2 --from b", quorum.recoveryCommand("").toString());
   }
 
   @Test
@@ -126,6 +126,6 @@ class GroupQuorumTest {
                 true,
                 stopped.metadata().map(node -> node.toBuilder().setDiskFull(true).build())));
     assertWarns(quorum, "voters (a)", "Free disk space on a");
-    assertFalse(quorum.warning().orElseThrow().contains("recover"));
+    assertFalse(quorum.warning().orElseThrow().text().contains("recover"));
   }
 }

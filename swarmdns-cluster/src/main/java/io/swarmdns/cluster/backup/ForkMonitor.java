@@ -127,7 +127,8 @@ final class ForkMonitor {
     var delay = vaults.size() == all.size() ? INTERVAL : retryDelay(last);
     if (!fork.equals(known)) {
       ForkWarning.of(group.number(), fork, context.clock().instant())
-          .ifPresent(warning -> LOG.error("{}. The branches in the vaults: {}", warning, branches));
+          .ifPresent(
+              warning -> LOG.error("{}. The branches in the vaults: {}", warning.text(), branches));
       delay = INTERVAL_AFTER_FORK;
     }
     var check =

@@ -1,5 +1,8 @@
 package io.swarmdns.cluster.backup;
 
+import io.swarmdns.authority.problem.Problem;
+import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.problem.Remedy;
 import io.swarmdns.proto.SavedGroup;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,23 +16,29 @@ public final class ForkWarning {
   private ForkWarning() {}
 
   /// Returns the warning, or an empty result if the fork no longer needs attention.
-  public static Optional<String> of(int group, SavedGroup.Fork fork, Instant now) {
+  public static Optional<Problem> of(int group, SavedGroup.Fork fork, Instant now) {
     if (fork.getSupersedes()) {
       return Optional.of(
-          "the vaults contain a recovery of placement group "
-              + group
-              + " that this cluster lacks, so a restore returns the recovered data instead of this cluster's."
-              + " Join these nodes to the recovered cluster; if it no longer exists, recover the group again here");
+          problem(
+              group,
+              "the vaults contain a recovery of placement group %s that this cluster lacks, so a restore returns the recovered data instead of this cluster's"
+                  .formatted(group),
+              "Join these nodes to the recovered cluster; if it no longer exists, recover the group again here"));
     }
     if (Instant.ofEpochMilli(fork.getFoundMillis()).plus(NOTICE).isBefore(now)) {
       return Optional.empty();
     }
     return Optional.of(
-        "placement group "
-            + group
-            + " was reverted: the vaults contain changes up to "
-            + Instant.ofEpochMilli(fork.getWrittenMillis())
-            + " that this cluster lacks. A new full backup supersedes them; swarmctl backup drill shows how to restore them."
-            + " If this is unexpected, look for a clone of the cluster that uses the same vaults");
+        problem(
+            group,
+            "placement group %s was reverted: the vaults contain changes up to %s that this cluster lacks"
+                .formatted(group, Instant.ofEpochMilli(fork.getWrittenMillis())),
+            "A new full backup supersedes them; swarmctl backup drill shows how to restore them."
+                + " If this is unexpected, look for a clone of the cluster that uses the same vaults"));
+  }
+
+  private static Problem problem(int group, String message, String remedy) {
+    return new Problem(ProblemKind.BACKUP_FORK, message, Remedy.sentence(remedy))
+        .about("group " + group);
   }
 }

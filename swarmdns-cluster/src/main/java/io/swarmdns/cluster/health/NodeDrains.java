@@ -3,6 +3,7 @@ package io.swarmdns.cluster.health;
 import com.google.protobuf.TextFormat;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.problem.Remedy;
 import io.swarmdns.authority.settings.DrainSettings;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.GroupState;
@@ -139,7 +140,7 @@ public final class NodeDrains implements MetricSource {
                             .skip(1)
                             .map(drain -> ", as was " + DrainSettings.subject(drain))
                             .collect(Collectors.joining()),
-                    "To end it, run there: " + DrainSettings.undrainCommand(first)));
+                    Remedy.of("To end it, run there: ", DrainSettings.undrainCommand(first))));
     var ofLifted =
         lifted().stream()
             .limit(1)
@@ -147,8 +148,9 @@ public final class NodeDrains implements MetricSource {
                 new Problem(
                     ProblemKind.LIFTED_DRAINS,
                     "this node ignores the cluster's drain of " + DrainSettings.subject(first),
-                    "Repeat the drain, or end it everywhere with: "
-                        + DrainSettings.undrainCommand(first)));
+                    Remedy.of(
+                        "Repeat the drain, or end it everywhere with: ",
+                        DrainSettings.undrainCommand(first))));
     return Stream.concat(ofOwn, ofLifted).toList();
   }
 

@@ -2,6 +2,7 @@ package io.swarmdns.cluster.recovery;
 
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.problem.Remedy;
 import io.swarmdns.cluster.recovery.RecoveryDecision.Action;
 import io.swarmdns.cluster.recovery.RecoveryDecision.Situation;
 import io.swarmdns.cluster.replica.GroupReplica;
@@ -15,6 +16,7 @@ import io.swarmdns.proto.RecoveryStanding;
 import io.swarmdns.proto.RecoveryState;
 import io.swarmdns.raft.log.LogRole;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.ShellCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Instant;
@@ -140,7 +142,7 @@ final class RecoveryFence {
                 "this node is fenced, because a second cluster was "
                     + describe(fence.getRecovery())
                     + ". This node rejects changes, and answers queries from outdated zones",
-                fence.getCanRejoin() ? keepingData() : withoutData()));
+                fence.getCanRejoin() ? keepingData(Remedy.of()) : withoutData(Remedy.of())));
   }
 
   /// Returns the warning about a node of the other side.
@@ -159,12 +161,12 @@ final class RecoveryFence {
           .about("node " + node)
           .withReleasedCode(node + " left behind, fenced: " + theirs.getFenced());
     }
+    var choice = Remedy.of("Both clusters may accept changes, so choose one and stop the other. ");
     boolean canRejoin = !context.trust().isRevoked(peer) && decision().canRejoin(theirs);
     return new Problem(
             ProblemKind.SECOND_CLUSTER,
             subject + "was " + describe(recoveries.getLast()),
-            "Both clusters may accept changes, so choose one and stop the other. "
-                + (canRejoin ? keepingData() : withoutData()))
+            canRejoin ? keepingData(choice) : withoutData(choice))
         .about("node " + node)
         .withReleasedCode(node + " recovered");
   }
@@ -176,14 +178,16 @@ final class RecoveryFence {
         + Instant.ofEpochSecond(recovery.getTimeMillis() / 1_000);
   }
 
-  private String keepingData() {
-    return "To make this node rejoin that cluster, run: touch " + context.files().rejoinRequest();
+  private Remedy keepingData(Remedy introduction) {
+    return introduction.append(
+        "To make this node rejoin that cluster, run: ",
+        ShellCommand.of("touch", context.files().rejoinRequest()));
   }
 
-  private String withoutData() {
-    return "To make this node rejoin that cluster, remove the node there if it is still listed,"
-        + " stop the node, move "
-        + context.files().dataDirectory()
-        + " away, and run swarmdnsd join with a new token";
+  private Remedy withoutData(Remedy introduction) {
+    return introduction.append(
+        "To make this node rejoin that cluster, remove the node there if it is still listed, stop the node, move ",
+        context.files().dataDirectory(),
+        " away, and run swarmdnsd join with a new token");
   }
 }

@@ -8,7 +8,9 @@ import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.GroupRoster;
 import io.swarmdns.authority.placement.NodePlacement;
 import io.swarmdns.authority.placement.VoterPlacement;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.problem.ProblemMessages;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.status.GossipedWarnings;
@@ -22,7 +24,6 @@ import io.swarmdns.peer.identity.HostPort;
 import io.swarmdns.proto.EnrolledNode;
 import io.swarmdns.proto.GroupPart;
 import io.swarmdns.proto.NodeMetadata;
-import io.swarmdns.proto.NodeTrouble;
 import io.swarmdns.proto.PeerGrpc;
 import io.swarmdns.proto.Phase;
 import io.swarmdns.proto.Role;
@@ -140,9 +141,9 @@ public final class Peers {
   }
 
   private static boolean hasRoom(NodeMetadata node) {
-    var shortages = Set.of(ProblemKind.MEMORY.code(), ProblemKind.DISK.code());
     return !node.getDiskFull()
-        && node.getTroublesList().stream().map(NodeTrouble::getCode).noneMatch(shortages::contains);
+        && !ProblemMessages.isGossiped(ProblemKind.MEMORY, node)
+        && !ProblemMessages.isGossiped(ProblemKind.DISK, node);
   }
 
   /// Returns whether a node has been down for so long that its votes move to other nodes.
@@ -208,7 +209,7 @@ public final class Peers {
   }
 
   /// Publishes this node's warnings through gossip.
-  public void publishWarnings(List<NodeTrouble> warnings) {
+  public void publishWarnings(List<Problem> warnings) {
     membership.update(
         metadata -> GossipedWarnings.replace(metadata, warnings, settings.get().featureLevel()));
   }

@@ -2,6 +2,7 @@ package io.swarmdns.cluster.status;
 
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.problem.ProblemMessages;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.NodeTrouble;
@@ -20,10 +21,11 @@ public final class GossipedWarnings {
 
   /// @param warnings the most urgent first
   public static NodeMetadata replace(
-      NodeMetadata metadata, List<NodeTrouble> warnings, int featureLevel) {
+      NodeMetadata metadata, List<Problem> warnings, int featureLevel) {
     var next = metadata.toBuilder().clearTroubles();
     var omitted = new ArrayList<NodeTrouble>();
-    for (var warning : warnings) {
+    for (var problem : warnings) {
+      var warning = ProblemMessages.toGossip(problem);
       if (next.build().getSerializedSize() + warning.getSerializedSize() < METADATA_BYTES_MAX) {
         next.addTroubles(warning);
       } else {
@@ -31,7 +33,8 @@ public final class GossipedWarnings {
       }
     }
     if (!omitted.isEmpty()) {
-      next.addTroubles(OMISSION.toMessage(omitted.getFirst().getSinceMillis()));
+      next.addTroubles(
+          ProblemMessages.toGossip(OMISSION.since(omitted.getFirst().getSinceMillis())));
     }
     for (var warning : next.getTroublesBuilderList()) {
       if (featureLevel < FeatureLevel.PROBLEMS) {

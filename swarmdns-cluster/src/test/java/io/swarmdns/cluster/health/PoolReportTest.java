@@ -47,7 +47,7 @@ class PoolReportTest {
   }
 
   private List<String> warnings() {
-    return report().warnings().stream().map(Problem::description).toList();
+    return report().warnings().stream().map(Problem::message).toList();
   }
 
   private List<Double> values(Metric metric) {

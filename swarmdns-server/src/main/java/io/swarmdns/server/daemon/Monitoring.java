@@ -55,7 +55,7 @@ final class Monitoring implements MetricSource {
   /// the order of construction.
   List<Problem> check() {
     var problems = read(checks);
-    problems.sort(Comparator.comparing(Problem::kind));
+    problems.sort(Comparator.comparing(problem -> problem.kind().orElseThrow()));
     return problems;
   }
 

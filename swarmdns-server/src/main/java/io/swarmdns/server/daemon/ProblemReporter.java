@@ -1,10 +1,7 @@
 package io.swarmdns.server.daemon;
 
 import io.swarmdns.authority.problem.Problem;
-import io.swarmdns.authority.problem.ProblemList;
 import io.swarmdns.cluster.node.ClusterContext;
-import io.swarmdns.proto.ClusterProblem;
-import io.swarmdns.proto.NodeTrouble;
 import io.swarmdns.server.log.ProblemAppender;
 import io.swarmdns.server.warning.WarningTracker;
 import io.swarmdns.system.SharedTimer;
@@ -32,7 +29,7 @@ final class ProblemReporter implements AutoCloseable {
   private final Thread thread = Thread.ofVirtual().name("problem-reporter").unstarted(this::run);
   private final WarningTracker tracker = new WarningTracker();
   private volatile List<Problem> checked = List.of();
-  private volatile List<NodeTrouble> own = List.of();
+  private volatile List<Problem> own = List.of();
 
   ProblemReporter(NodeContext context, NodeMode mode, ProblemAppender logged) {
     this.logged = logged;
@@ -92,21 +89,16 @@ final class ProblemReporter implements AutoCloseable {
     cluster().ifPresent(running -> running.peers().publishWarnings(own));
   }
 
-  private List<ClusterProblem> problems() {
-    return mode.services().map(started -> started.admin().problems()).orElseGet(this::ownProblems);
-  }
-
-  private List<ClusterProblem> ownProblems() {
-    return new ProblemList()
-        .update(own.stream().map(warning -> ProblemList.warning("", warning)).toList(), 0);
+  private List<Problem> problems() {
+    return mode.services().map(started -> started.admin().problems()).orElse(own);
   }
 
   /// The other metrics must survive a failure here, which the periodic task reports.
-  List<ClusterProblem> problemsForMetrics() {
+  List<Problem> problemsForMetrics() {
     try {
       return problems();
     } catch (RuntimeException _) {
-      return ownProblems();
+      return own;
     }
   }
 

@@ -3,6 +3,7 @@ package io.swarmdns.server.warning;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.problem.Remedy;
 import io.swarmdns.authority.timed.jobs.TimedChangeJob;
 import io.swarmdns.authority.xfrin.UnconfirmedZone;
 import io.swarmdns.cluster.status.BackupSummary;
@@ -11,6 +12,7 @@ import io.swarmdns.proto.MemoryReport;
 import io.swarmdns.raft.log.LogHealth;
 import io.swarmdns.server.metrics.SecondarySummary;
 import io.swarmdns.server.status.NodeStatus;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -71,7 +73,7 @@ public final class NodeWarnings {
               new Problem(
                       ProblemKind.ENTRY_FAILED,
                       "a software defect has stopped " + log + ": " + reason,
-                      adviceForDefect(group, index))
+                      remedyForDefect(group, index))
                   .about("group " + group));
       case LogHealth.Stopped(String reason) ->
           Optional.of(
@@ -80,13 +82,14 @@ public final class NodeWarnings {
     };
   }
 
-  private static String adviceForDefect(int group, long index) {
+  private static Remedy remedyForDefect(int group, long index) {
     var command =
         group == 0
-            ? "swarmdnsd recover --cut-before " + index
+            ? ShellCommand.of("swarmdnsd recover --cut-before", index)
             : GroupQuorum.cutCommand(group, "NODE", index);
-    return "Queries are still answered. Restart the node; if the entry fails again, install a fixed release, which loses nothing. If no node can apply the entry, the last resort is: "
-        + command;
+    return Remedy.of(
+        "Queries are still answered. Restart the node; if the entry fails again, install a fixed release, which loses nothing. If no node can apply the entry, the last resort is: ",
+        command);
   }
 
   /// The free disk space below which a node warns: 1 GiB by default, less on a small disk.

@@ -2,6 +2,8 @@ package io.swarmdns.server.warning;
 
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.problem.Remedy;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NoteKind;
@@ -60,9 +62,9 @@ public final class PlaceholderMonitor {
                     "zone %s%s %s"
                         .formatted(
                             zone, SignatureMonitor.andMore(zones.size() - 1), describe(zone)),
-                    "Add the records that the API client has omitted, deleted or disabled, or set the primary"
-                        + " servers of a secondary zone; see swarmctl record list "
-                        + zone)
+                    Remedy.of(
+                        "Add the records that the API client has omitted, deleted or disabled, or set the primary servers of a secondary zone; see ",
+                        ShellCommand.of("swarmctl record list", zone)))
                 .about("zone " + zone));
   }
 

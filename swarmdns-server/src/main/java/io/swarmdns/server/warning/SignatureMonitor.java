@@ -2,10 +2,12 @@ package io.swarmdns.server.warning;
 
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.problem.Remedy;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSamples;
 import io.swarmdns.cluster.status.MetricSource;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.ValidityPeriod;
 import io.swarmdns.zone.store.ServedZones;
@@ -111,7 +113,9 @@ public final class SignatureMonitor implements MetricSource {
                     ProblemKind.RELEASED,
                     "signed zone %s%s was released without its private keys, so its signatures are valid only until %s"
                         .formatted(zone, andMore(released.size() - 1), expiry(zone)),
-                    "Import the keys with swarmctl dnssec import " + zone + " KEY-FILES")
+                    Remedy.of(
+                        "Import the keys with ",
+                        ShellCommand.of("swarmctl dnssec import", zone, "KEY-FILES")))
                 .about("zone " + zone));
   }
 
@@ -184,18 +188,22 @@ public final class SignatureMonitor implements MetricSource {
     return new Problem(
             ProblemKind.SIGNATURES,
             "DNSSEC signatures of zone " + zone + andMore(others) + " " + problem,
-            advice(cluster, zone))
+            remedy(cluster, zone))
         .about("zone " + zone);
   }
 
-  private static String advice(Settings cluster, ZoneId zone) {
+  private static Remedy remedy(Settings cluster, ZoneId zone) {
     if (cluster.signedZone(zone).isPresent()) {
-      return "Check the clocks, the leader's log and swarmctl dnssec status " + zone;
+      return Remedy.of(
+          "Check the clocks, the leader's log and ",
+          ShellCommand.of("swarmctl dnssec status", zone));
     }
     return cluster.primarySource(zone).isPresent()
-        ? "Re-sign the zone on its primary server, and run swarmctl zone refresh " + zone
-        : "The cluster does not sign this zone: load a newly signed version, or import the"
-            + " private keys with swarmctl dnssec import";
+        ? Remedy.of(
+            "Re-sign the zone on its primary server, and run ",
+            ShellCommand.of("swarmctl zone refresh", zone))
+        : Remedy.of(
+            "The cluster does not sign this zone: load a newly signed version, or import the private keys with swarmctl dnssec import");
   }
 
   @Override

@@ -27,7 +27,7 @@ final class SurgeDetector {
   private int highChecks;
   private int lowChecks;
 
-  /// @param template the warning to report; the event counts are appended to its description
+  /// @param template the warning to report; the event counts are appended to its message
   SurgeDetector(LongSupplier counter, Threshold limit, Problem template) {
     this.counter = counter;
     this.limit = limit;
@@ -56,12 +56,12 @@ final class SurgeDetector {
       return Optional.empty();
     }
     var what =
-        template.description()
+        template.message()
             + ": "
             + total
             + " in total, up to "
             + Math.round(Math.ceil(peakPerSecond))
             + " per second";
-    return Optional.of(new Problem(template.kind(), what, template.advice()));
+    return Optional.of(template.withMessage(what));
   }
 }

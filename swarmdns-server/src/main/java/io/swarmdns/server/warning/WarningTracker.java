@@ -1,10 +1,8 @@
 package io.swarmdns.server.warning;
 
 import io.swarmdns.authority.problem.Problem;
-import io.swarmdns.proto.NodeTrouble;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,37 +15,31 @@ import org.slf4j.LoggerFactory;
 public final class WarningTracker {
   private static final Logger LOG = LoggerFactory.getLogger(WarningTracker.class);
 
-  private record Entry(Problem warning, Instant since) {}
+  private Map<String, Problem> entries = Map.of();
 
-  private Map<String, Entry> entries = Map.of();
-
-  /// Replaces the active warnings, and returns them with their start times in the form that is
-  /// gossiped to other nodes.
-  public List<NodeTrouble> update(List<Problem> warnings, Instant now) {
-    var next = new LinkedHashMap<String, Entry>();
+  /// Replaces the active warnings, and returns them with their start times, the most severe first.
+  public List<Problem> update(List<Problem> warnings, Instant now) {
+    var next = new LinkedHashMap<String, Problem>();
     for (var warning : new LinkedHashSet<>(warnings)) {
       var key = warning.releasedCode() + " " + warning.subject();
       if (next.containsKey(key)) {
-        key += " " + warning.description();
+        key += " " + warning.message();
       }
       var known = entries.get(key);
       if (known == null) {
         LOG.warn("{}", warning.text());
       }
-      next.put(key, new Entry(warning, known == null ? now : known.since()));
+      next.put(key, warning.since(known == null ? now.toEpochMilli() : known.sinceMillis()));
     }
     entries.forEach((key, former) -> {
       if (!next.containsKey(key)) {
         LOG.info(
             "warning resolved after {} s: {}",
-            Duration.between(former.since(), now).toSeconds(),
-            former.warning().description());
+            Duration.ofMillis(now.toEpochMilli() - former.sinceMillis()).toSeconds(),
+            former.message());
       }
     });
     entries = next;
-    return next.values().stream()
-        .sorted(Comparator.comparing((Entry entry) -> entry.warning().kind().severity()).reversed())
-        .map(entry -> entry.warning().toMessage(entry.since().toEpochMilli()))
-        .toList();
+    return next.values().stream().sorted(Problem.MOST_SEVERE_FIRST).toList();
   }
 }

@@ -25,7 +25,7 @@ class ProblemAppenderTest {
     assertRaised("internal-error", appender.warnings());
     assertEquals(
         "a software defect has caused a java.lang.IllegalStateException: cannot handle ...",
-        appender.warnings().getFirst().description());
+        appender.warnings().getFirst().message());
     log.error(ProblemMarkers.UNTIL_RESTART, "cannot open the socket");
     nanos.set(Duration.ofMinutes(15).toNanos());
     assertEquals(1, appender.warnings().size());

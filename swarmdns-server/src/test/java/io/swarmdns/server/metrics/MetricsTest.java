@@ -10,8 +10,8 @@ import io.swarmdns.authority.health.CheckStatus;
 import io.swarmdns.authority.health.Verdict;
 import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.leader.EditCounts;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
-import io.swarmdns.authority.problem.ProblemList;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.xfrin.UnconfirmedZone;
 import io.swarmdns.cluster.health.KnownPool;
@@ -154,8 +154,7 @@ class MetricsTest {
               new SigningMetrics(() -> OptionalLong.of(700_000), () -> 2, () -> Optional.of(false)),
               samples -> samples.addZeroIfAbsent(Metric.ALIAS_FAILURES),
               SignatureMonitorTest.withOneZone(),
-              new ProblemMetrics(() ->
-                  new ProblemList().update(List.of(ProblemKind.NO_BACKUPS.warning("none")), 1)),
+              new ProblemMetrics(() -> List.of(new Problem(ProblemKind.NO_BACKUPS, "none"))),
               new NodeMetrics("1.2.3", "ns1", () -> NodeState.READY),
               new RelayMetrics(() -> relaying),
               new ClusterMetrics(() -> Optional.of(cluster), () -> Optional.of(new EditCounts())),

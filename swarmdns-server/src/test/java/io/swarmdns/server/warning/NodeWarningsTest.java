@@ -105,15 +105,15 @@ class NodeWarningsTest {
     var ends = Map.of("node", NOW.plusSeconds(60), "tls", NOW.plus(Duration.ofDays(6)));
     var first = tracker.update(NodeWarnings.ofCertificates(ends, NOW), NOW);
     assertEquals(1, first.size());
-    assertTrue(first.getFirst().getText().contains("requires a connection to a primary node"));
+    assertTrue(first.getFirst().text().contains("requires a connection to a primary node"));
     var later = NOW.plusSeconds(61);
     var second = tracker.update(NodeWarnings.ofCertificates(ends, later), later).getFirst();
     assertTrue(
         second
-            .getText()
+            .text()
             .endsWith(
                 "expired at 2026-01-10T03:01:00Z. Automatic renewal requires a connection to a primary node, and a correct clock"));
-    assertEquals(NOW.toEpochMilli(), second.getSinceMillis());
+    assertEquals(NOW.toEpochMilli(), second.sinceMillis());
   }
 
   @Test
@@ -122,7 +122,7 @@ class NodeWarningsTest {
         NodeWarnings.ofSecondaries(new SecondarySummary(0, 1, 1, 0, 0, Optional.empty()))
             .orElseThrow();
     assertRaised("secondaries-ahead", warning);
-    assertTrue(warning.description().contains("is ahead of this cluster"), warning.description());
+    assertTrue(warning.message().contains("is ahead of this cluster"), warning.message());
     assertEquals(
         Optional.empty(),
         NodeWarnings.ofSecondaries(new SecondarySummary(0, 1, 0, 0, 0, Optional.empty())));
@@ -134,11 +134,11 @@ class NodeWarningsTest {
     assertTrue(
         NodeWarnings.ofLog(0, new LogHealth.DiskLow(10L << 20, 64L << 20))
             .orElseThrow()
-            .description()
+            .message()
             .contains("require 64 MiB"));
     assertEquals(
         "the replicated log has stopped (a broken disk)",
-        NodeWarnings.ofLog(0, new LogHealth.Stopped("a broken disk")).orElseThrow().description());
+        NodeWarnings.ofLog(0, new LogHealth.Stopped("a broken disk")).orElseThrow().message());
   }
 
   @Test
@@ -147,10 +147,10 @@ class NodeWarningsTest {
     assertEquals(Optional.empty(), NodeWarnings.ofDisk(data, 180L << 20, 10L << 20));
     assertEquals(
         "the disk has less than 40 MiB of free space",
-        NodeWarnings.ofDisk(data, 39L << 20, 10L << 20).orElseThrow().description());
+        NodeWarnings.ofDisk(data, 39L << 20, 10L << 20).orElseThrow().message());
     assertEquals(
         "the disk has less than 1 GiB of free space",
-        NodeWarnings.ofDisk(data, 1000L << 20, 256L << 20).orElseThrow().description());
+        NodeWarnings.ofDisk(data, 1000L << 20, 256L << 20).orElseThrow().message());
   }
 
   @Test
@@ -163,7 +163,7 @@ class NodeWarningsTest {
     assertEquals(
         "cannot refresh zone b. (and 1 more) from any primary server"
             + " (silent); the zone expires at 2026-01-10T03:01:00Z",
-        NodeWarnings.ofPrimaries(zones, NOW).orElseThrow().description());
+        NodeWarnings.ofPrimaries(zones, NOW).orElseThrow().message());
   }
 
   @Test

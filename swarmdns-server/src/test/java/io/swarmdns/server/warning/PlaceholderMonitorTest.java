@@ -47,7 +47,7 @@ class PlaceholderMonitorTest {
   private String warning() {
     var warning = monitor.check();
     warning.ifPresent(found -> assertRaised("placeholders", found));
-    return warning.map(Problem::description).orElse("");
+    return warning.map(Problem::message).orElse("");
   }
 
   @Test

@@ -78,7 +78,7 @@ public class SignatureMonitorTest {
   private String warning(Settings cluster, Instant now) {
     var warning = monitor.check(cluster, now);
     warning.ifPresent(found -> assertRaised("signatures", found));
-    return warning.map(Problem::description).orElse("");
+    return warning.map(Problem::message).orElse("");
   }
 
   private String metrics() {

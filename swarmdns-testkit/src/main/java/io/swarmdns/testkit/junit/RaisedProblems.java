@@ -16,7 +16,7 @@ public final class RaisedProblems {
 
   public static boolean isRaised(String code, Object reported) {
     var constant = code.toUpperCase(Locale.ROOT).replace('-', '_');
-    return Pattern.compile("code['\"]?: *['\"]" + code + "['\"]|kind=" + constant + ",")
+    return Pattern.compile("code['\"]?: *['\"]" + code + "['\"]|kind=Optional\\[" + constant + "]")
         .matcher(reported.toString())
         .find();
   }

@@ -7,10 +7,12 @@ import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.ApiZonePager;
 import io.swarmdns.admin.http.Route;
+import io.swarmdns.authority.problem.Problem;
+import io.swarmdns.authority.problem.ProblemMessages;
+import io.swarmdns.authority.problem.Remedy;
 import io.swarmdns.proto.CheckZoneRequest;
 import io.swarmdns.proto.ListZonesReply;
 import io.swarmdns.proto.ListZonesRequest;
-import io.swarmdns.proto.StatusWarning;
 import io.swarmdns.proto.ZoneFinding;
 import io.swarmdns.proto.ZoneInfo;
 import java.io.IOException;
@@ -108,29 +110,20 @@ final class ZoneOverview {
                       .build())
               .getFindingsList();
     } catch (StatusRuntimeException e) {
-      return zone.toBuilder()
-          .addWarnings(
-              StatusWarning.newBuilder()
-                  .setCode("not-checked")
-                  .setText("The zone was not checked: " + e.getStatus().getDescription()))
-          .build();
+      return withWarning(
+          zone, "not-checked", "The zone was not checked: " + e.getStatus().getDescription());
     }
-    return findings.stream()
-        .findFirst()
-        .map(first ->
-            zone.toBuilder()
-                .addWarnings(
-                    StatusWarning.newBuilder()
-                        .setCode(first.getCode())
-                        .setText(
-                            first.getOwner()
-                                + ": "
-                                + first.getMessage()
-                                + (findings.size() > 1
-                                    ? " (and " + (findings.size() - 1) + " more)"
-                                    : "")))
-                .build())
-        .orElse(zone);
+    if (findings.isEmpty()) {
+      return zone;
+    }
+    var first = findings.getFirst();
+    var more = findings.size() > 1 ? " (and " + (findings.size() - 1) + " more)" : "";
+    return withWarning(zone, first.getCode(), first.getOwner() + ": " + first.getMessage() + more);
+  }
+
+  private static ZoneInfo withWarning(ZoneInfo zone, String code, String message) {
+    var warning = Problem.unlisted(code, message, Remedy.NONE);
+    return zone.toBuilder().addWarnings(ProblemMessages.toWarning(warning)).build();
   }
 
   private static void keepFirst(List<ZoneInfo> zones, Comparator<ZoneInfo> order, int count) {

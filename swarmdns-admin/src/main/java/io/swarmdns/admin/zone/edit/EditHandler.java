@@ -7,6 +7,7 @@ import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.admin.rpc.HistoryAccess;
 import io.swarmdns.admin.rpc.ZoneNotFound;
 import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.submit.ZoneNameRegistry;
@@ -134,7 +135,7 @@ public record EditHandler(
         context.settings(group).awaitApplied(committed.index()); // The checks read the zone.
         warnings.addAll(new ViewWarnings(context).ofContent(zone));
       }
-      new ValidationWarnings(context).of(zone).ifPresent(warnings::add);
+      new ValidationWarnings(context).of(zone).map(Problem::text).ifPresent(warnings::add);
     }
     return warnings;
   }

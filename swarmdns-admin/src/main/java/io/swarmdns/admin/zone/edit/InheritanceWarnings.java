@@ -4,7 +4,9 @@ import io.swarmdns.authority.acl.Acl;
 import io.swarmdns.authority.acl.MetadataAcl;
 import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.notify.NotifySet;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.problem.Remedy;
 import io.swarmdns.authority.settings.MetadataEntries;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.settings.ViewSettings;
@@ -12,8 +14,8 @@ import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey;
-import io.swarmdns.proto.StatusWarning;
 import io.swarmdns.proto.ViewMatch;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.Prefix;
@@ -41,12 +43,12 @@ record InheritanceWarnings(Settings settings, ZoneId own, ZoneId inherited) {
         .map(inherited -> new InheritanceWarnings(settings, own, inherited));
   }
 
-  Stream<StatusWarning> ofOverlay() {
+  Stream<Problem> ofOverlay() {
     return Stream.concat(ofQueries(), ofUpdates());
   }
 
   /// A client that may not query a private overlay is answered from the base zone.
-  private Stream<StatusWarning> ofQueries() {
+  private Stream<Problem> ofQueries() {
     if (!settings.isPrivate(inherited)) {
       return Stream.empty();
     }
@@ -56,52 +58,64 @@ record InheritanceWarnings(Settings settings, ZoneId own, ZoneId inherited) {
         .filter(requester -> !acl.decide(Grant.Verb.QUERY, own, requester).allowed())
         .limit(1)
         .map(requester ->
-            ProblemKind.OVERLAY_LACKS_QUERY_GRANT.warning(
-                own,
-                ("the query grants of %s do not cover the overlay %s, so clients of its view, for example %s, are answered from the base zone;"
-                        + " allow their queries in the overlay's settings on the web page, or run swarmctl grant query %2$s with --from or --key")
-                    .formatted(inherited, own, requester)));
+            new Problem(
+                    ProblemKind.OVERLAY_LACKS_QUERY_GRANT,
+                    "the query grants of %s do not cover the overlay %s, so clients of its view, for example %s, are answered from the base zone"
+                        .formatted(inherited, own, requester),
+                    Remedy.clause(
+                        "allow their queries in the overlay's settings on the web page, or run ",
+                        ShellCommand.of("swarmctl grant query", own),
+                        " with --from or --key"))
+                .inZone(own));
   }
 
-  private Stream<StatusWarning> ofUpdates() {
+  private Stream<Problem> ofUpdates() {
     var acl = new Acl(settings);
     return updaters()
         .filter(requester -> !acl.decidePrerequisites(own, requester).allowed())
         .limit(1)
         .map(requester ->
-            ProblemKind.OVERLAY_REFUSES_UPDATES.warning(
-                own,
-                ("the update grants of %s do not cover the overlay %s, so updates from its view are refused, for example from %s; for"
-                        + " internal records, run swarmctl grant update %2$s; for public records such as ACME challenges, exclude the client from the view with swarmctl view set %s")
-                    .formatted(inherited, own, requester, own.view())));
+            new Problem(
+                    ProblemKind.OVERLAY_REFUSES_UPDATES,
+                    "the update grants of %s do not cover the overlay %s, so updates from its view are refused, for example from %s"
+                        .formatted(inherited, own, requester),
+                    Remedy.clause(
+                        "for internal records, run ",
+                        ShellCommand.of("swarmctl grant update", own),
+                        "; for public records such as ACME challenges, exclude the client from the view with ",
+                        ShellCommand.of("swarmctl view set", own.view())))
+                .inZone(own));
   }
 
-  Stream<StatusWarning> ofDeletion() {
+  Stream<Problem> ofDeletion() {
     return updaters()
         .limit(1)
         .map(requester ->
-            ProblemKind.UPDATES_REACH_INHERITED_ZONE.warning(
-                own,
-                ("without %s, updates from its view change %s, for example from %s; if their records are internal,"
-                        + " keep or undelete the view's zone, or revoke the update grant")
-                    .formatted(own, inherited, requester)));
+            new Problem(
+                    ProblemKind.UPDATES_REACH_INHERITED_ZONE,
+                    "without %s, updates from its view change %s, for example from %s"
+                        .formatted(own, inherited, requester),
+                    Remedy.clause(
+                        "if their records are internal, keep or undelete the view's zone, or revoke the update grant"))
+                .inZone(own));
   }
 
   /// Applies if the cluster cannot raise the inherited zone's serial above that of the view's zone.
-  Stream<StatusWarning> ofLowerSerial() {
+  Stream<Problem> ofLowerSerial() {
     var servers =
         NotifySet.of(settings).of(own).stream().map(server -> server.address().toString()).toList();
     return servers.stream()
         .limit(1)
         .map(_ ->
-            StatusWarning.newBuilder()
-                .setCode("forced-transfer")
-                .setZone(own.toString())
-                .setText(
-                    ("secondary servers keep their copies of %s, because the cluster cannot raise the serial of %s;"
-                            + " force a transfer in that view on %s, for example with rndc retransfer")
-                        .formatted(own, inherited, String.join(", ", servers)))
-                .build());
+            Problem.unlisted(
+                    "forced-transfer",
+                    "secondary servers keep their copies of %s, because the cluster cannot raise the serial of %s"
+                        .formatted(own, inherited),
+                    Remedy.clause(
+                        "force a transfer in that view on ",
+                        String.join(", ", servers),
+                        ", for example with rndc retransfer"))
+                .inZone(own));
   }
 
   /// Returns samples of the view's requesters that may update the inherited zone.

@@ -1,9 +1,11 @@
 package io.swarmdns.admin.zone.edit;
 
 import io.swarmdns.authority.acl.PrivateChildren;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.problem.Remedy;
 import io.swarmdns.authority.submit.ZoneLocator;
-import io.swarmdns.proto.StatusWarning;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.input.ReverseNames;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
@@ -32,7 +34,7 @@ record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
   private static final List<Integer> FAMILIES = List.of(RrType.A, RrType.AAAA);
 
   /// Returns the warnings about the whole zone.
-  Stream<StatusWarning> all() {
+  Stream<Problem> all() {
     return Stream.of(
             privateChildren().flatMap(this::publicRecords),
             mixedAddresses(zone.notes().byOwner().keySet()),
@@ -41,7 +43,7 @@ record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
   }
 
   /// Returns the warnings about the names that an edit has changed.
-  Stream<StatusWarning> after(List<RRsetChange> changes) {
+  Stream<Problem> after(List<RRsetChange> changes) {
     var written =
         changes.stream()
             .filter(change -> change.after() != null && !SigningPlan.isOurs(change, zone.origin()))
@@ -65,16 +67,14 @@ record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
         .flatMap(Function.identity());
   }
 
-  private StatusWarning fixedFamily(RRsetChange mark) {
-    return StatusWarning.newBuilder()
-        .setCode("alias-family")
-        .setZone(zone.id().toString())
-        .setText(
-            "%s has its own %s records, so its ALIAS record supplies only the other address family; to replace one with the other, use swarmctl record set --replace"
-                .formatted(
-                    mark.owner(),
-                    AliasFamilies.isFixed(zone.notes().at(mark.owner()), RrType.A) ? "A" : "AAAA"))
-        .build();
+  private Problem fixedFamily(RRsetChange mark) {
+    var type = AliasFamilies.isFixed(zone.notes().at(mark.owner()), RrType.A) ? "A" : "AAAA";
+    return Problem.unlisted(
+            "alias-family",
+            "%s has its own %s records, so its ALIAS record supplies only the other address family"
+                .formatted(mark.owner(), type),
+            Remedy.clause("to replace one with the other, use swarmctl record set --replace"))
+        .inZone(zone.id());
   }
 
   private Stream<ZoneId> privateChildren() {
@@ -83,7 +83,7 @@ record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
         : PrivateChildren.of(locator.settings().get(), zone.id()).filter(locator::isKnown);
   }
 
-  Stream<StatusWarning> publicRecords(ZoneId child) {
+  Stream<Problem> publicRecords(ZoneId child) {
     return publicRecords(child, namesInside(child));
   }
 
@@ -107,20 +107,21 @@ record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
         .toList();
   }
 
-  private Stream<StatusWarning> publicRecords(ZoneId child, Collection<DomainName> names) {
+  private Stream<Problem> publicRecords(ZoneId child, Collection<DomainName> names) {
     var found = authoredInside(child, names);
     return found.stream()
         .limit(1)
         .map(first ->
             warning(
                 ProblemKind.PUBLIC_IN_PRIVATE_ZONE,
-                "%s is inside the private zone %s, but has public records in %s; move internal records into the private zone"
-                    .formatted(first + andMore(found), child, zone.id())));
+                "%s is inside the private zone %s, but has public records in %s"
+                    .formatted(first + andMore(found), child, zone.id()),
+                Remedy.clause("move internal records into the private zone")));
   }
 
   /// Finds the names that were probably meant for a view's zone below this zone. A name that both
   /// zones have is split on purpose.
-  Stream<StatusWarning> missingIn(ZoneVersion child, Stream<DomainName> names) {
+  Stream<Problem> missingIn(ZoneVersion child, Stream<DomainName> names) {
     var lookup = new OwnerLookup(hasher);
     var found =
         authoredInside(
@@ -133,12 +134,13 @@ record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
         .map(first ->
             warning(
                 ProblemKind.PUBLIC_IN_VIEW_ZONE,
-                "%s is public in %s, but missing in the view's zone %s; move an internal record there, or add a public one to both zones"
-                    .formatted(first + andMore(found), zone.id(), child.id())));
+                "%s is public in %s, but missing in the view's zone %s"
+                    .formatted(first + andMore(found), zone.id(), child.id()),
+                Remedy.clause("move an internal record there, or add a public one to both zones")));
   }
 
   /// A client with both protocols would reach the internal address or the public one.
-  private Stream<StatusWarning> mixedAddresses(Collection<DomainName> names) {
+  private Stream<Problem> mixedAddresses(Collection<DomainName> names) {
     if (!zone.isOverlay()) {
       return Stream.empty();
     }
@@ -160,18 +162,23 @@ record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
               .map(first ->
                   warning(
                       ProblemKind.INHERITED_ADDRESS,
-                      ("%s overrides the %s records of %s, but inherits the %s records, so some clients reach the public address;"
-                              + " set them too, or hide them with: swarmctl record delete %1$s %5$s %4$s")
+                      "%s overrides the %s records of %s, but inherits the %s records, so some clients reach the public address"
                           .formatted(
                               zone.id(),
                               RecordTypes.name(own),
                               first + andMore(found),
-                              RecordTypes.name(inherited),
-                              first)));
+                              RecordTypes.name(inherited)),
+                      Remedy.clause(
+                          "set them too, or hide them with: ",
+                          ShellCommand.of(
+                              "swarmctl record delete",
+                              zone.id(),
+                              first,
+                              RecordTypes.name(inherited)))));
         });
   }
 
-  private Stream<StatusWarning> unknownRange() {
+  private Stream<Problem> unknownRange() {
     return AutomaticPtrs.sources(zone).isEmpty()
             || AutomaticPtrs.network(zone).isPresent()
             || ReverseNames.hasKnownRange(zone.origin().toString())
@@ -179,16 +186,16 @@ record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
         : Stream.of(
             warning(
                 ProblemKind.PTR_RANGE,
-                "the name of "
-                    + zone.id()
-                    + " does not state its address range, so automatic PTR records are missing; repeat swarmctl zone ptr with --network NETWORK"));
+                "the name of %s does not state its address range, so automatic PTR records are missing"
+                    .formatted(zone.id()),
+                Remedy.clause("repeat swarmctl zone ptr with --network NETWORK")));
   }
 
   private static String andMore(List<DomainName> names) {
     return names.size() > 1 ? " (and " + (names.size() - 1) + " more)" : "";
   }
 
-  private StatusWarning warning(ProblemKind kind, String text) {
-    return kind.warning(zone.id(), text);
+  private Problem warning(ProblemKind kind, String message, Remedy remedy) {
+    return new Problem(kind, message, remedy).inZone(zone.id());
   }
 }

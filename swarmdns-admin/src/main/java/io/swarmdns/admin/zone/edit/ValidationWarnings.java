@@ -2,6 +2,10 @@ package io.swarmdns.admin.zone.edit;
 
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.authority.dnssec.ParentZones;
+import io.swarmdns.authority.problem.Problem;
+import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.problem.Remedy;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.Delegations;
@@ -17,7 +21,7 @@ public record ValidationWarnings(AdminContext context) {
   private static final String EXEMPTION = "or exempt it on the resolvers (RFC 7646)";
 
   /// Returns a warning with a remedy if resolvers reject the zone. May query another node.
-  public Optional<String> of(ZoneId zone) {
+  public Optional<Problem> of(ZoneId zone) {
     var parents = context.parents();
     if (zone.isInDefaultView() && !context.served().isPrivate(zone)) {
       return parents.missingDelegation(zone);
@@ -33,7 +37,7 @@ public record ValidationWarnings(AdminContext context) {
   }
 
   /// Returns a warning if a view's zone lacks the signatures of its public twin. Does not block.
-  Optional<String> ofTwin(ZoneId zone) {
+  Optional<Problem> ofTwin(ZoneId zone) {
     if (zone.isInDefaultView() || isOverlay(zone)) {
       return Optional.empty();
     }
@@ -49,7 +53,7 @@ public record ValidationWarnings(AdminContext context) {
                             .anyMatch(key -> Delegations.leadsTo(ds, zone.origin(), key))));
   }
 
-  private static Optional<String> unmatchedDs(
+  private static Optional<Problem> unmatchedDs(
       ZoneId zone, List<byte[]> keys, ParentZones.Lookup lookup) {
     var usable = lookup.agreed().map(ds -> Delegations.usable(ds.records())).orElse(List.of());
     boolean matches =
@@ -57,24 +61,35 @@ public record ValidationWarnings(AdminContext context) {
             .anyMatch(
                 ds -> keys.stream().anyMatch(key -> Delegations.leadsTo(ds, zone.origin(), key)));
     return Optional.of(
-            ("validating resolvers reject %s, because the parent zone's DS records match none of its"
-                    + " keys; sign it with swarmctl zone sign %1$s and add its DS record, %s")
-                .formatted(zone, EXEMPTION))
+            new Problem(
+                    ProblemKind.DNSSEC,
+                    "validating resolvers reject %s, because the parent zone's DS records match none of its keys"
+                        .formatted(zone),
+                    Remedy.clause(
+                        "sign it with ",
+                        ShellCommand.of("swarmctl zone sign", zone),
+                        " and add its DS record, ",
+                        EXEMPTION))
+                .inZone(zone))
         .filter(_ -> !usable.isEmpty() && !matches);
   }
 
-  private Optional<String> signedPublicZone(ZoneId zone, List<byte[]> keys) {
+  private Optional<Problem> signedPublicZone(ZoneId zone, List<byte[]> keys) {
     var twin = ZoneId.of(zone.origin());
     var twinKeys = keys(twin);
     boolean isSigned =
         !twinKeys.isEmpty() || context.clusterSettings().signedZone(twin).isPresent();
     boolean sharesKey =
         keys.stream().anyMatch(key -> twinKeys.stream().anyMatch(it -> Arrays.equals(it, key)));
+    var createOverlay =
+        ShellCommand.of("swarmctl zone create", twin, "--view", zone.view(), "--overlay");
     return Optional.of(
-            ("validating resolvers reject %s, because they expect the signatures of the public zone"
-                    + " %s; replace it with an overlay (swarmctl zone create %2$s --view %s"
-                    + " --overlay), %s")
-                .formatted(zone, twin, zone.view(), EXEMPTION))
+            new Problem(
+                    ProblemKind.UNSIGNED_TWIN,
+                    "validating resolvers reject %s, because they expect the signatures of the public zone %s"
+                        .formatted(zone, twin),
+                    Remedy.clause("replace it with an overlay (", createOverlay, "), ", EXEMPTION))
+                .inZone(zone))
         .filter(_ -> isSigned && !sharesKey && !context.served().isPrivate(twin));
   }
 

@@ -6,10 +6,11 @@ import io.swarmdns.authority.acl.PrivateChildren;
 import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.notify.InheritedSerialJob;
 import io.swarmdns.authority.notify.NotifySet;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.problem.Remedy;
 import io.swarmdns.authority.settings.ViewSettings;
 import io.swarmdns.authority.state.DeletedZone;
-import io.swarmdns.proto.StatusWarning;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningPlan;
@@ -35,7 +36,7 @@ public record ViewWarnings(AdminContext context) {
   private static final int SHOWN_MAX = 10;
 
   /// Returns the warnings about all zones.
-  public Stream<StatusWarning> all() {
+  public Stream<Problem> all() {
     var abovePrivate = PrivateChildren.enclosingNames(context.clusterSettings());
     // Most zones have no view, no notes and no private child, and therefore no warnings.
     var zones =
@@ -53,7 +54,7 @@ public record ViewWarnings(AdminContext context) {
   }
 
   /// Returns the warnings that concern a zone, including those about its twins and its parents.
-  public List<StatusWarning> about(ZoneId id) {
+  public List<Problem> about(ZoneId id) {
     var ofDeleted =
         deletions(zone -> zone.origin().equals(id.origin()))
             .flatMap(twin -> ofDeletion(twin, context.state().deletedSerial(twin.own()).orElse(0)));
@@ -67,7 +68,7 @@ public record ViewWarnings(AdminContext context) {
   }
 
   /// Returns the warnings that depend on grants, secondary servers and the clients of views.
-  public List<StatusWarning> ofSettings() {
+  public List<Problem> ofSettings() {
     if (context.clusterSettings().views().isEmpty()) {
       return List.of();
     }
@@ -80,15 +81,13 @@ public record ViewWarnings(AdminContext context) {
   }
 
   /// Returns the texts of [#ofSettings] that a change of the settings has caused.
-  public List<String> ofSettingsSince(List<StatusWarning> before) {
+  public List<String> ofSettingsSince(List<Problem> before) {
     var known =
-        before.stream()
-            .map(warning -> warning.getCode() + warning.getZone())
-            .collect(Collectors.toSet());
+        before.stream().map(warning -> warning.code() + warning.zone()).collect(Collectors.toSet());
     return ofSettings().stream()
-        .filter(warning -> !known.contains(warning.getCode() + warning.getZone()))
+        .filter(warning -> !known.contains(warning.code() + warning.zone()))
         .limit(SHOWN_MAX)
-        .map(StatusWarning::getText)
+        .map(Problem::text)
         .toList();
   }
 
@@ -96,6 +95,7 @@ public record ViewWarnings(AdminContext context) {
   public List<String> ofUnsignedTwins(ZoneId id) {
     return twins(id)
         .flatMap(twin -> new ValidationWarnings(context).ofTwin(twin).stream())
+        .map(Problem::text)
         .toList();
   }
 
@@ -132,7 +132,7 @@ public record ViewWarnings(AdminContext context) {
             ofEdit(after, changes), inOverlays(after.id(), overlay -> overlay.after(changes))));
   }
 
-  private Stream<StatusWarning> ofEdit(ZoneVersion after, List<RRsetChange> changes) {
+  private Stream<Problem> ofEdit(ZoneVersion after, List<RRsetChange> changes) {
     boolean mayHaveChildren =
         after.id().isInDefaultView()
             && !after.isPrivate()
@@ -161,7 +161,7 @@ public record ViewWarnings(AdminContext context) {
     return !id.isInDefaultView() && !context.locator().isKnown(ZoneId.of(id.origin()));
   }
 
-  private Stream<StatusWarning> ofPublicParent(ZoneVersion child) {
+  private Stream<Problem> ofPublicParent(ZoneVersion child) {
     var parents =
         Optional.of(child.id())
             .filter(this::existsOnlyInView)
@@ -178,7 +178,7 @@ public record ViewWarnings(AdminContext context) {
 
   /// Finds the secondary servers that would transfer a view's zone in place of the zone that they
   /// were added for.
-  private Stream<StatusWarning> ofSecondaries(ZoneId own) {
+  private Stream<Problem> ofSecondaries(ZoneId own) {
     var settings = context.clusterSettings();
     var twin = ZoneId.of(own.origin());
     return own.isInDefaultView() || !context.locator().isKnown(twin)
@@ -190,20 +190,21 @@ public record ViewWarnings(AdminContext context) {
                     .match(server.address(), Views.UNKNOWN_ADDRESS, server.key())
                     .equals(own.view()))
             .map(server ->
-                ProblemKind.SECONDARY_IN_VIEW.warning(
-                    own,
-                    ("the secondary server %s was added for %s, but selects %s, which it would publish if a grant allows the transfer;"
-                            + " exclude its key or address from the view, or add the server with --view")
-                        .formatted(server, twin, own)));
+                new Problem(
+                        ProblemKind.SECONDARY_IN_VIEW,
+                        "the secondary server %s was added for %s, but selects %s, which it would publish if a grant allows the transfer"
+                            .formatted(server, twin, own),
+                        Remedy.clause(
+                            "exclude its key or address from the view, or add the server with --view"))
+                    .inZone(own));
   }
 
   /// Returns the warnings about a view's zone that depend on the settings. Needs no lease.
-  private Stream<StatusWarning> ofAccess(ZoneVersion zone) {
+  private Stream<Problem> ofAccess(ZoneVersion zone) {
     return Stream.concat(ofOverlay(zone), ofSecondaries(zone.id()));
   }
 
-  private Stream<StatusWarning> inOverlays(
-      ZoneId base, Function<RecordWarnings, Stream<StatusWarning>> check) {
+  private Stream<Problem> inOverlays(ZoneId base, Function<RecordWarnings, Stream<Problem>> check) {
     return twins(base)
         .flatMap(id ->
             withZone(id, zone -> zone.isOverlay() ? check.apply(records(zone)) : Stream.empty()));
@@ -226,23 +227,20 @@ public record ViewWarnings(AdminContext context) {
                 .flatMap(twin -> withZone(id, zone -> ofDeletion(twin, zone.serial())))));
   }
 
-  private Stream<StatusWarning> lasting(ZoneVersion zone) {
-    var unsigned =
-        new ValidationWarnings(context)
-            .ofTwin(zone.id())
-            .map(text -> ProblemKind.UNSIGNED_TWIN.warning(zone.id(), text));
+  private Stream<Problem> lasting(ZoneVersion zone) {
+    var unsigned = new ValidationWarnings(context).ofTwin(zone.id());
     return Stream.of(unsigned.stream(), ofAccess(zone), ofPublicParent(zone), records(zone).all())
         .flatMap(Function.identity());
   }
 
-  private Stream<StatusWarning> ofOverlay(ZoneVersion zone) {
+  private Stream<Problem> ofOverlay(ZoneVersion zone) {
     return zone.isOverlay()
         ? InheritanceWarnings.of(context.locator(), zone.id()).stream()
             .flatMap(InheritanceWarnings::ofOverlay)
         : Stream.empty();
   }
 
-  private Stream<StatusWarning> ofDeletion(InheritanceWarnings twin, int serial) {
+  private Stream<Problem> ofDeletion(InheritanceWarnings twin, int serial) {
     return Stream.concat(
         twin.ofDeletion(),
         withZone(
@@ -254,7 +252,7 @@ public record ViewWarnings(AdminContext context) {
                     : twin.ofLowerSerial()));
   }
 
-  private Stream<StatusWarning> ofParents(ZoneId child) {
+  private Stream<Problem> ofParents(ZoneId child) {
     var parents =
         child
             .origin()
@@ -289,30 +287,29 @@ public record ViewWarnings(AdminContext context) {
     return new RecordWarnings(context.locator(), zone, context.state().hasher());
   }
 
-  private Stream<StatusWarning> withZone(
-      ZoneId id, Function<ZoneVersion, Stream<StatusWarning>> check) {
+  private Stream<Problem> withZone(ZoneId id, Function<ZoneVersion, Stream<Problem>> check) {
     try (var zone = context.state().leaseInAnyGroup(id).orElse(null)) {
       return zone == null ? Stream.empty() : check.apply(zone.get()).toList().stream();
     }
   }
 
-  private List<StatusWarning> visible(Stream<StatusWarning> warnings) {
+  private List<Problem> visible(Stream<Problem> warnings) {
     return warnings
-        .filter(warning -> !ZoneVisibility.ofCaller(context).mentionsHiddenZone(warning.getText()))
+        .filter(warning -> !ZoneVisibility.ofCaller(context).mentionsHiddenZone(warning.text()))
         .toList();
   }
 
-  private static List<String> texts(List<StatusWarning> warnings) {
-    return warnings.stream().limit(SHOWN_MAX).map(StatusWarning::getText).toList();
+  private static List<String> texts(List<Problem> warnings) {
+    return warnings.stream().limit(SHOWN_MAX).map(Problem::text).toList();
   }
 
-  private List<TextProblem> problems(Stream<StatusWarning> warnings) {
+  private List<TextProblem> problems(Stream<Problem> warnings) {
     return visible(warnings).stream()
         .map(each ->
             TextProblem.newBuilder()
-                .setCode(each.getCode())
-                .setZone(each.getZone())
-                .setMessage(each.getText())
+                .setCode(each.code())
+                .setZone(each.zone().map(ZoneId::toString).orElse(""))
+                .setMessage(each.text())
                 .build())
         .toList();
   }

@@ -2,8 +2,12 @@ package io.swarmdns.authority.dnssec.operator;
 
 import io.swarmdns.authority.dnssec.RolloverStep;
 import io.swarmdns.authority.dnssec.keys.ZoneKeys;
+import io.swarmdns.authority.problem.Problem;
+import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.problem.Remedy;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,19 +53,19 @@ final class OfflineKskSteps {
   }
 
   /// Returns a warning if the offline KSK must sign a new request soon; otherwise empty.
-  static Optional<String> problem(ZoneId id, SignedZone zone, Instant now) {
+  static Optional<Problem> problem(ZoneId id, SignedZone zone, Instant now) {
     var until = Instant.ofEpochMilli(zone.getOffline().getUntilMillis());
     return !zone.hasOffline() || zone.getEnding() || now.isBefore(until.minus(WARNING_PERIOD))
         ? Optional.empty()
         : Optional.of(
-            "the signatures from the offline KSK of "
-                + id
-                + " cover only the time until "
-                + until.truncatedTo(ChronoUnit.SECONDS)
-                + ", and DNSSEC validation will fail a few days later; create a new"
-                + " request for the KSK to sign with: swarmctl dnssec request "
-                + id
-                + " FILE");
+            new Problem(
+                    ProblemKind.DNSSEC,
+                    "the signatures from the offline KSK of %s cover only the time until %s, and DNSSEC validation will fail a few days later"
+                        .formatted(id, until.truncatedTo(ChronoUnit.SECONDS)),
+                    Remedy.clause(
+                        "create a new request for the KSK to sign with: ",
+                        ShellCommand.of("swarmctl dnssec request", id, "FILE")))
+                .inZone(id));
   }
 
   private static RolloverStep step(SignedZone zone, SigningKey key) {

@@ -8,15 +8,17 @@ import io.swarmdns.authority.dnssec.ManualKeys;
 import io.swarmdns.authority.dnssec.MultiSignerKeys;
 import io.swarmdns.authority.dnssec.RolloverStep;
 import io.swarmdns.authority.dnssec.keys.ZoneKeys;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.problem.Remedy;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;
 import io.swarmdns.proto.SigningKey.Stage;
-import io.swarmdns.proto.StatusWarning;
 import io.swarmdns.proto.ZoneKeyInfo;
 import io.swarmdns.proto.ZoneSigning;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
@@ -30,7 +32,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /// Builds the DNSSEC status of zones for operators. Needs no access to private keys.
@@ -45,39 +46,36 @@ public record SigningReport(Settings cluster) {
   /// Returns a warning for each zone that fails validation because of its DS records, whose key
   /// rollover is suspended or delayed, or that will soon fail unless its offline KSK signs a new
   /// request.
-  public List<StatusWarning> problems(Instant now) {
-    var problems = new ArrayList<StatusWarning>();
+  public List<Problem> problems(Instant now) {
+    var problems = new ArrayList<Problem>();
     var delayed = new TreeMap<String, List<ZoneId>>();
     for (var setting : cluster.all(Kind.SIGNED_ZONE)) {
       var zone = ZoneId.parse(setting.getKey().getName());
       var signed = setting.getSignedZone();
-      Consumer<String> add = text -> problems.add(ProblemKind.DNSSEC.warning(zone, text));
-      safetyWarnings(zone, signed).forEach(add);
-      OfflineKskSteps.problem(zone, signed, now).ifPresent(add);
+      problems.addAll(safetyWarnings(zone, signed));
+      OfflineKskSteps.problem(zone, signed, now).ifPresent(problems::add);
       MultiSignerKeys.awaitedStep(signed)
-          .ifPresent(step -> add.accept("the key rollover of " + zone + " is " + step));
+          .ifPresent(
+              step -> problems.add(problem(zone, "the key rollover of " + zone + " is " + step)));
       for (var server : new LaggingServers(cluster, zone).recorded(signed)) {
         delayed.computeIfAbsent(server, _ -> new ArrayList<>()).add(zone);
       }
     }
-    delayed.forEach((server, zones) ->
-        problems.add(
-            ProblemKind.ROLLOVER_DELAYED.warning("server " + server, delayWarning(server, zones))));
+    delayed.forEach(
+        (server, zones) -> problems.add(LaggingServers.problem(cluster, server, zones)));
     return problems;
   }
 
-  private static List<String> safetyWarnings(ZoneId zone, SignedZone signed) {
+  private static List<Problem> safetyWarnings(ZoneId zone, SignedZone signed) {
     var warnings = new ArrayList<>(new KnownDs(zone, signed).warnings());
     if (!signed.getRefusal().isEmpty()) {
-      warnings.add(KeyStepCheck.warning(zone, signed.getRefusal()));
+      warnings.add(problem(zone, KeyStepCheck.warning(zone, signed.getRefusal())));
     }
     return warnings;
   }
 
-  private String delayWarning(String server, List<ZoneId> zones) {
-    var more = zones.size() > 1 ? " (and of " + (zones.size() - 1) + " more)" : "";
-    return "the key rollover of %s%s is waiting for %s"
-        .formatted(zones.getFirst(), more, LaggingServers.advice(cluster, server));
+  private static Problem problem(ZoneId zone, String message) {
+    return new Problem(ProblemKind.DNSSEC, message, Remedy.NONE).inZone(zone);
   }
 
   private ZoneSigning of(ZoneId id, SignedZone signed, Optional<ZoneVersion> zone) {
@@ -87,11 +85,11 @@ public record SigningReport(Settings cluster) {
             .setPolicy(signed.getPolicy())
             .setManual(signed.getManual())
             .setEnding(signed.getEnding() || signed.getStripping() && !signed.getManual())
-            .addAllWarnings(safetyWarnings(id, signed))
+            .addAllWarnings(safetyWarnings(id, signed).stream().map(Problem::text).toList())
             .addAllForeignServers(signed.getForeignServersList())
             .addAllWarnings(exposedKeyWarnings(id, signed));
     for (var server : new LaggingServers(cluster, id).recorded(signed)) {
-      report.addWarnings(delayWarning(server, List.of(id)));
+      report.addWarnings(LaggingServers.problem(cluster, server, List.of(id)).text());
     }
     report.addAllWarnings(ManualKeys.warnings(signed));
     CdsMetadata.stored(cluster, id)
@@ -142,8 +140,9 @@ public record SigningReport(Settings cluster) {
           && !tags.isEmpty()) {
         warnings.add(
             ("the removed node %s had copies of the private keys %s; replace them with"
-                    + " swarmctl dnssec roll %s, or add --keep to confirm that they are not compromised")
-                .formatted(removed.getSubject(), tags, zone));
+                    + " %s, or add --keep to confirm that they are not compromised")
+                .formatted(
+                    removed.getSubject(), tags, ShellCommand.of("swarmctl dnssec roll", zone)));
       }
     }
     return warnings;

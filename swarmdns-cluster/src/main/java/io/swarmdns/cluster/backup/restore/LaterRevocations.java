@@ -12,6 +12,7 @@ import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SwarmPolicy;
 import io.swarmdns.proto.TsigKey;
 import io.swarmdns.proto.View;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.Prefix;
@@ -82,6 +83,10 @@ public final class LaterRevocations {
     return restored.with(change.build());
   }
 
+  private void add(String description, ShellCommand command) {
+    add(description, command.toString());
+  }
+
   private void add(String description, String command) {
     all.add(new Revocation(description, command));
   }
@@ -125,28 +130,21 @@ public final class LaterRevocations {
 
   /// Formats a grant as arguments of `swarmctl grant`, once for each of its operations.
   private static String commands(Grant grant, String prefix) {
+    var zones = grant.getZonesCount() == 0 ? List.of("--all-zones") : grant.getZonesList();
     var arguments =
-        (grant.getZonesCount() == 0 ? " --all-zones" : options(" ", grant.getZonesList()))
-            + options(" --key ", grant.getKeysList())
-            + options(" --from ", grant.getNetworksList())
-            + options(" --name ", grant.getNamesList())
-            + options(" --below ", grant.getTreesList())
-            + options(" --type ", grant.getTypesList())
-            + (grant.getKeyName() ? " --self" : "")
+        new ShellCommand(zones)
+            .withOption("--key", grant.getKeysList())
+            .withOption("--from", grant.getNetworksList())
+            .withOption("--name", grant.getNamesList())
+            .withOption("--below", grant.getTreesList())
+            .withOption("--type", grant.getTypesList());
+    var flags =
+        (grant.getKeyName() ? " --self" : "")
             + (grant.getKeyTree() ? " --self-below" : "")
             + (grant.getIncludePrivate() ? " --include-private" : "");
     return grant.getVerbsList().stream()
-        .map(verb -> prefix + verb.name().toLowerCase(Locale.ROOT) + arguments)
+        .map(verb -> prefix + verb.name().toLowerCase(Locale.ROOT) + " " + arguments + flags)
         .collect(Collectors.joining("; "));
-  }
-
-  private static String options(String option, List<String> values) {
-    return values.stream().map(value -> option + quoted(value)).collect(Collectors.joining());
-  }
-
-  /// Quotes a value for a shell, because a domain name can contain any character.
-  private static String quoted(String value) {
-    return value.matches("[\\w.:/-]+") ? value : "'" + value.replace("'", "'\\''") + "'";
   }
 
   private void findViews() {
@@ -186,9 +184,9 @@ public final class LaterRevocations {
   private View.Builder withRemainingZones(View view) {
     var current = newest.get(Kind.VIEW, view.getName()).map(Setting::getView).orElse(view);
     var next = view.toBuilder().clearReferences();
-    var command = "swarmctl view set " + view.getName();
+    var command = ShellCommand.of("swarmctl view set", view.getName());
     if (current.getNoInherit() && !view.getNoInherit()) {
-      add("view " + view.getName() + " stopped inheriting zones", command + " --no-inherit");
+      add("view " + view.getName() + " stopped inheriting zones", command.with("--no-inherit"));
       next.setNoInherit(true);
     }
     for (var zone : view.getReferencesList()) {
@@ -197,7 +195,7 @@ public final class LaterRevocations {
       } else {
         add(
             "view " + view.getName() + " stopped referring to " + zone,
-            command + " --remove-reference " + quoted(zone));
+            command.with("--remove-reference", zone));
       }
     }
     return next;
@@ -208,7 +206,9 @@ public final class LaterRevocations {
       var name = setting.getKey().getName();
       var current = newest.get(Kind.TSIG_KEY, name);
       if (current.isEmpty()) {
-        add("TSIG key " + name + " was deleted", "swarmctl key delete --force " + quoted(name));
+        add(
+            "TSIG key " + name + " was deleted",
+            ShellCommand.of("swarmctl key delete --force", name));
         change.addRemove(setting.getKey());
       } else if (!isSameKey(setting.getTsigKey(), current.get().getTsigKey())) {
         add("TSIG key " + name + " got a new secret", "swarmctl key import --replace NEW-KEY-FILE");
@@ -349,7 +349,7 @@ public final class LaterRevocations {
       var name = setting.getKey().getName();
       add(
           "backup recipient " + name + " was removed or got a new key",
-          "swarmctl backup recipients remove " + quoted(name));
+          ShellCommand.of("swarmctl backup recipients remove", name));
     }
     removed.forEach(setting -> change.addRemove(setting.getKey()));
     if (!removed.isEmpty() && removed.size() == restored.all(Kind.BACKUP_RECIPIENT).size()) {

@@ -1,0 +1,152 @@
+package io.swarmdns.authority.problem;
+
+import io.swarmdns.authority.problem.Remedy.Form;
+import io.swarmdns.proto.ClusterProblem;
+import io.swarmdns.proto.NodeMetadata;
+import io.swarmdns.proto.NodeTrouble;
+import io.swarmdns.proto.StatusWarning;
+import io.swarmdns.zone.name.ZoneId;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Converts a [Problem] to and from its released forms: [NodeTrouble] in gossip, and
+/// [StatusWarning] and [ClusterProblem] in the admin API.
+public final class ProblemMessages {
+  private ProblemMessages() {}
+
+  public static NodeTrouble toGossip(Problem problem) {
+    return NodeTrouble.newBuilder()
+        .setCode(problem.releasedCode())
+        .setSubject(problem.subject())
+        .setText(problem.text())
+        .setRemedyLength(markedRemedy(problem).length())
+        .setSinceMillis(problem.sinceMillis())
+        .build();
+  }
+
+  /// Returns whether a node gossips a problem of this kind.
+  public static boolean isGossiped(ProblemKind kind, NodeMetadata node) {
+    return node.getTroublesList().stream()
+        .anyMatch(trouble -> trouble.getCode().equals(kind.releasedCode()));
+  }
+
+  public static List<Problem> fromGossip(NodeMetadata node) {
+    return node.getTroublesList().stream()
+        .map(trouble -> decode(trouble, List.of(node.getName())))
+        .toList();
+  }
+
+  /// Returns the problems of several nodes. Reports with the same text become one problem, which
+  /// has the earliest start time.
+  public static List<Problem> fromGossip(List<NodeMetadata> nodes) {
+    var byText = new LinkedHashMap<String, Report>();
+    for (var node : nodes) {
+      for (var trouble : node.getTroublesList()) {
+        byText.merge(
+            trouble.getText(), new Report(trouble, List.of(node.getName())), Report::merge);
+      }
+    }
+    return byText.values().stream()
+        .map(report -> decode(report.trouble(), report.nodes()))
+        .toList();
+  }
+
+  private record Report(NodeTrouble trouble, List<String> nodes) {
+    /// During an upgrade, only some nodes may send the code, the subject and the remedy's length.
+    Report merge(Report other) {
+      long sinceMillis = Math.min(trouble.getSinceMillis(), other.trouble.getSinceMillis());
+      return new Report(
+          trouble.toBuilder().mergeFrom(other.trouble).setSinceMillis(sinceMillis).build(),
+          Stream.concat(nodes.stream(), other.nodes.stream()).toList());
+    }
+  }
+
+  private static Problem decode(NodeTrouble trouble, List<String> nodes) {
+    var kind = ProblemKind.of(trouble.getCode());
+    var text = trouble.getText();
+    var remedy = remedyOf(trouble, kind);
+    int messageLength = text.length() - remedy.ending().length();
+    return new Problem(
+        kind,
+        trouble.getCode(),
+        trouble.getSubject(),
+        text.substring(0, messageLength),
+        remedy,
+        nodes,
+        Optional.empty(),
+        trouble.getSinceMillis());
+  }
+
+  /// Older nodes do not mark the remedy. Their text usually ends with the remedy of its kind.
+  private static Remedy remedyOf(NodeTrouble trouble, Optional<ProblemKind> kind) {
+    var text = trouble.getText();
+    int start = Math.clamp((long) text.length() - trouble.getRemedyLength(), 0, text.length());
+    var candidate =
+        start < text.length()
+            ? Optional.of(Remedy.of(text.substring(start)))
+            : kind.map(known -> new Remedy(Form.UNMARKED, List.of(known.remedy())));
+    return candidate.filter(remedy -> text.endsWith(remedy.ending())).orElse(Remedy.NONE);
+  }
+
+  private static String markedRemedy(Problem problem) {
+    return problem.remedy().form() == Form.SEPARATE ? problem.remedy().text() : "";
+  }
+
+  public static StatusWarning toWarning(Problem problem) {
+    return StatusWarning.newBuilder()
+        .setCode(problem.releasedCode())
+        .setZone(problem.zone().map(ZoneId::toString).orElse(""))
+        .setText(problem.text())
+        .addAllNodes(problem.nodes())
+        .setSinceMillis(problem.sinceMillis())
+        .setSubject(problem.subject())
+        .setRemedy(markedRemedy(problem))
+        .build();
+  }
+
+  /// Returns an element of `SwarmStatus.warnings`.
+  public static String toSentence(Problem problem) {
+    if (problem.nodes().isEmpty()) {
+      return problem.text();
+    }
+    var since = Instant.ofEpochMilli(problem.sinceMillis()).truncatedTo(ChronoUnit.SECONDS);
+    return "at %s since %s: %s"
+        .formatted(String.join(", ", problem.nodes()), since, problem.text());
+  }
+
+  public static ClusterProblem toClusterProblem(Problem problem) {
+    var encoded =
+        ClusterProblem.newBuilder()
+            .setCode(problem.code())
+            .setSeverity(problem.severity())
+            .setSubject(problem.effectiveSubject())
+            .setSinceMillis(problem.sinceMillis())
+            .addAllNodes(problem.nodes())
+            .setZone(problem.zone().map(ZoneId::toString).orElse(""));
+    problem.kind().ifPresent(kind -> encoded.setTitle(kind.title()).setManual(kind.page()));
+    if (problem.remedy().form().isSeparate()) {
+      encoded.setMessage(problem.message()).setRemedy(problem.remedy().text());
+    } else {
+      encoded
+          .setMessage(problem.text())
+          .setRemedy(problem.kind().map(ProblemKind::remedy).orElse(""));
+    }
+    return encoded.build();
+  }
+
+  public static Problem fromClusterProblem(ClusterProblem encoded) {
+    return new Problem(
+        ProblemKind.of(encoded.getCode()),
+        encoded.getCode(),
+        encoded.getSubject(),
+        encoded.getMessage(),
+        Remedy.of(encoded.getRemedy()),
+        encoded.getNodesList(),
+        Optional.of(encoded.getZone()).filter(zone -> !zone.isEmpty()).map(ZoneId::parse),
+        encoded.getSinceMillis());
+  }
+}

@@ -1,0 +1,61 @@
+package io.swarmdns.system;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// A command that a message suggests to the user. [#toString] quotes the words for a POSIX shell.
+///
+/// ```java
+/// ShellCommand.of("swarmctl zone show", zone, "--peer", "bind")
+/// ```
+public record ShellCommand(List<String> words) {
+  private static final Pattern PLAIN_WORD = Pattern.compile("[\\w@%+=:,./-]+");
+
+  public ShellCommand {
+    words = List.copyOf(words);
+  }
+
+  /// @param fixedWords the first words, separated by spaces; must not contain variable text
+  /// @param arguments the further words; each argument is one word, whatever its text contains
+  public static ShellCommand of(String fixedWords, Object... arguments) {
+    return new ShellCommand(List.of(fixedWords.split(" "))).with(arguments);
+  }
+
+  /// Appends one word for each argument.
+  public ShellCommand with(Object... arguments) {
+    return withAll(List.of(arguments));
+  }
+
+  /// Appends one word for each element.
+  public ShellCommand withAll(Collection<?> arguments) {
+    var all = new ArrayList<>(words);
+    arguments.forEach(argument -> all.add(argument.toString()));
+    return new ShellCommand(all);
+  }
+
+  /// Appends the option once for each value.
+  public ShellCommand withOption(String option, Collection<?> values) {
+    var command = this;
+    for (var value : values) {
+      command = command.with(option, value);
+    }
+    return command;
+  }
+
+  /// Quotes a word, even if it has no special characters.
+  public static String quote(String word) {
+    // No character is special inside single quotes, so a single quote needs double quotes.
+    return "'" + word.replace("'", "'\"'\"'") + "'";
+  }
+
+  /// Returns the line that a shell splits into the words. Quotes only the words that need it.
+  @Override
+  public String toString() {
+    return words.stream()
+        .map(word -> PLAIN_WORD.matcher(word).matches() ? word : quote(word))
+        .collect(Collectors.joining(" "));
+  }
+}
