@@ -146,7 +146,7 @@ class AclTest {
   /// Compares the indexed lookup with a linear scan of all grants.
   @Test
   void theIndexAgreesWithALinearScan() {
-    long seed = System.nanoTime();
+    long seed = Long.getLong("tests.seed", 1);
     var random = new Random(seed);
     for (int i = 0; i < 300; i++) {
       var grant = transfer().setException(random.nextInt(10) == 0);

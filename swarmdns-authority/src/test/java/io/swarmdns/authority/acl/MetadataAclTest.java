@@ -92,6 +92,39 @@ class MetadataAclTest {
   }
 
   @Test
+  void updateKeysDoNotDisableAnExceptionWithoutAKey() {
+    var acl = acl(KEYS, update().addKeys("acme."), update().setException(true).addNetworks(INSIDE));
+    assertTrue(mayUpdate(acl, from(OUTSIDE, "acme")));
+    assertFalse(mayUpdate(acl, from(INSIDE, "acme")));
+  }
+
+  @Test
+  void updateKeysDisableAGrantWithAKeyRelativeNameForUnsignedRequests() {
+    var acl = acl(KEYS, update().addNames("example.org.").setKeyName(true));
+    assertFalse(mayUpdate(acl, from(INSIDE)));
+    assertTrue(mayUpdate(acl, from(INSIDE, "example.org")));
+  }
+
+  @Test
+  void updateKeysLeaveTheGrantsForOtherOperationsAndForTheListedKeys() {
+    var acl = acl(KEYS, Grant.newBuilder().addVerbs(Verb.TRANSFER));
+    assertTrue(acl.decide(Verb.TRANSFER, ZONE, from(INSIDE)).allowed());
+
+    var both = new HashMap<>(NETWORKS);
+    both.putAll(KEYS);
+    assertTrue(mayUpdate(acl(both, update().addNetworks(OUTSIDE)), from(OUTSIDE, "dhcp")));
+  }
+
+  @Test
+  void transferKeysAllowOnlyTransfers() {
+    var acl = acl(Map.of("TSIG-ALLOW-AXFR", List.of("secondary")));
+    assertTrue(acl.decide(Verb.TRANSFER, ZONE, from(OUTSIDE, "secondary")).allowed());
+    assertFalse(acl.decide(Verb.TRANSFER, ZONE, from(OUTSIDE, "other")).allowed());
+    assertFalse(acl.decide(Verb.NOTIFY, ZONE, from(OUTSIDE, "secondary")).allowed());
+    assertFalse(mayUpdate(acl, from(OUTSIDE, "secondary")));
+  }
+
+  @Test
   void metadataAllowsOneOperationInOneZone() {
     var acl = acl(NETWORKS);
     assertFalse(

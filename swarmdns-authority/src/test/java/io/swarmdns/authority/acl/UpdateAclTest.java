@@ -133,6 +133,25 @@ class UpdateAclTest {
   }
 
   @Test
+  void eachKindOfNameRangeAloneAllowsPrerequisites() {
+    for (var only : List.of(update().addTrees("dyn.example.org."), update().setKeyName(true))) {
+      grants.clear();
+      grant(only);
+      assertTrue(checksPrerequisites("host.example.org"), only.toString());
+    }
+  }
+
+  @Test
+  void anExceptionForOneNameDeniesTheWholeZoneAndEveryTypeWithAny() {
+    grant(update());
+    grant(update().setException(true).addNames("www.example.org.").addTypes("ANY"));
+
+    assertFalse(updates("k", "www.example.org", "A"));
+    assertTrue(updates("k", "other.example.org", "A"));
+    assertFalse(acl().decide(Verb.UPDATE, ZONE, requester("k")).allowed());
+  }
+
+  @Test
   void aGrantForATreeIsForAllBelow() {
     grant(update().addTrees("dyn.example.org."));
 
@@ -261,7 +280,7 @@ class UpdateAclTest {
   /// Compares the indexed lookup with a linear scan of all grants.
   @Test
   void theIndexAgreesWithALinearScan() {
-    long seed = System.nanoTime();
+    long seed = Long.getLong("tests.seed", 1);
     var random = new Random(seed);
     for (int i = 0; i < 200; i++) {
       var grant = update().setException(random.nextInt(10) == 0).addKeys(name(random));

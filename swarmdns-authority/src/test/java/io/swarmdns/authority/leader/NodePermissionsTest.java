@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.TextFormat;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.TestSettings;
 import io.swarmdns.proto.Changeset;
@@ -22,6 +23,8 @@ import io.swarmdns.proto.SwarmPolicy;
 import io.swarmdns.proto.ZoneEdit;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests which changes the leader accepts from a node, depending on the node's role.
 class NodePermissionsTest {
@@ -123,6 +126,38 @@ class NodePermissionsTest {
     assertFalse(accepts(GUARDED, "w", end.build()));
     assertFalse(
         accepts(GUARDED, "b", set(FOLLOWED)), "only administrators may make a zone follow a file");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"file_at: 'b' timed_step {}", "file_at: 'w'", ""})
+  void anEditOfAFollowedZoneMustComeFromTheFile(String fields) throws Exception {
+    var request = edit("followed.example.", "b").toBuilder().clearFileAt();
+    TextFormat.merge(fields, request);
+    assertFalse(accepts(GUARDED, "b", request.build()));
+  }
+
+  @Test
+  void anEditWithoutZonesIsNotANodesOwn() {
+    assertFalse(accepts(GUARDED, "b", SubmitRequest.newBuilder().setFileAt("b").build()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"starts_span: true", "times_only: true", "expired_zones {}"})
+  void anAllowedChangeCannotCarryAnotherEffect(String fields) throws Exception {
+    var change = set(draining(BACKUP), BACKUP).toBuilder();
+    TextFormat.merge(fields, change);
+    assertFalse(accepts(GUARDED, "b", change.build()));
+  }
+
+  @Test
+  void aPreconditionJustifiesOnlyTheChangeOfItsOwnSetting() {
+    var removal = SettingsChange.newBuilder().addExpected(FOLLOWED);
+    removal.addRemove(Settings.key(Kind.FOLLOWED_ZONE, "other.example."));
+    assertFalse(accepts(GUARDED, "b", removal.build()));
+
+    var disguised = FOLLOWED.toBuilder().setKey(WITNESS.getKey());
+    removal.clear().addExpected(disguised).addRemove(WITNESS.getKey());
+    assertFalse(accepts(GUARDED, "b", removal.build()));
   }
 
   @Test

@@ -20,10 +20,13 @@ import io.swarmdns.proto.MetadataRequest;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.Ping;
 import io.swarmdns.proto.Rumor;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -291,6 +294,188 @@ class FrameFilterTest {
     members.clear();
     filter.forget(MemberIdentity.parse(a.getId()).orElseThrow());
     assertEquals(List.of(record(a, Status.ALIVE, 0)), accepted("m", record));
+  }
+
+  private static GossipFrame frame(String qualifier, Ping ping) {
+    return from("m", qualifier).setPing(ping).build();
+  }
+
+  private static GossipFrame ack(Ping.Builder ping) {
+    return frame(Qualifiers.PING_ACK, ping.setAckType(Qualifiers.ACK_OK).build());
+  }
+
+  private static GossipFrame metadataRequest(MemberId member) {
+    return from("m", Qualifiers.METADATA_REQUEST)
+        .setMetadataRequest(MetadataRequest.newBuilder().setMember(member))
+        .build();
+  }
+
+  private static GossipFrame metadataReply(MemberId member, NodeMetadata.Builder metadata) {
+    return from("m", Qualifiers.METADATA_REPLY)
+        .setMetadataReply(
+            MetadataReply.newBuilder().setMember(member).setMetadata(metadata.setName("m")))
+        .build();
+  }
+
+  /// Returns a valid batch of rumors from node `m`, after the given change.
+  private GossipFrame gossipWith(Consumer<GossipBatch.Builder> change) {
+    var frame = gossip("m", m, record(m, Status.ALIVE, 1)).toBuilder();
+    change.accept(frame.getGossipBuilder());
+    return frame.build();
+  }
+
+  @Test
+  void everyFieldThatNamesTheSenderMustMatchTheCertificate() {
+    for (var frame :
+        List.of(
+            frame(Qualifiers.PING_REQUEST, ping(a, a)),
+            ack(ping(a, m).toBuilder()),
+            ack(ping(self, a).toBuilder().setOriginalIssuer(a)),
+            gossipWith(batch -> batch.setFrom(a.getId())),
+            gossipWith(batch -> batch.getRumorsBuilder(0).setGossiperId(a.getId())),
+            metadataReply(a, NodeMetadata.newBuilder()))) {
+      assertDropped(DropReason.WRONG_SENDER, "m", frame);
+    }
+  }
+
+  @Test
+  void requestsMustBeForAKnownProcess() {
+    assertInstanceOf(Accepted.class, evaluate("m", metadataRequest(self)));
+    for (var frame :
+        List.of(
+            metadataRequest(a),
+            frame(Qualifiers.PING_REQUEST, ping(m, member("a", 8))),
+            frame(Qualifiers.PING_REQUEST, ping(m, member("b", 1))))) {
+      assertDropped(DropReason.UNKNOWN_TARGET, "m", frame);
+    }
+  }
+
+  @Test
+  void anAckIsAcceptedForANewMemberButNeedsAKnownType() {
+    assertInstanceOf(Accepted.class, evaluate("m", ack(ping(self, member("b", 1)).toBuilder())));
+    var unknown = ping(self, m).toBuilder().setAckType(99).build();
+    assertDropped(DropReason.MALFORMED, "m", frame(Qualifiers.PING_ACK, unknown));
+  }
+
+  @Test
+  void aMalformedBatchOfRumorsIsDropped() {
+    var second = record(a, Status.SUSPECT, 5);
+    for (var frame :
+        List.of(
+            from("m", Qualifiers.SYNC).build(),
+            sync("m", Collections.nCopies(513, second).toArray(MembershipRecord[]::new)),
+            gossipWith(batch -> batch.addAllRumors(Collections.nCopies(64, batch.getRumors(0)))),
+            gossipWith(batch -> batch.getRumorsBuilder(0).setSequenceId(-1)),
+            gossipWith(batch -> batch.getRumorsBuilder(0).setSequenceId(1L << 48)),
+            gossipWith(batch -> message(batch).getMembershipBuilder().addRecords(second)),
+            sync("m").toBuilder().setCorrelationId("c".repeat(65)).build())) {
+      assertDropped(DropReason.MALFORMED, "m", frame);
+    }
+    var nested = gossipWith(batch -> message(batch).setQualifier(Qualifiers.SYNC));
+    assertDropped(DropReason.UNKNOWN_QUALIFIER, "m", nested);
+  }
+
+  private static GossipFrame.Builder message(GossipBatch.Builder batch) {
+    return batch.getRumorsBuilder(0).getMessageBuilder();
+  }
+
+  @Test
+  void theFieldsOfAMemberMustAgreeWithItsId() {
+    var b = member("b", 1);
+    for (var member :
+        List.of(
+            b.toBuilder().setName("a"),
+            b.toBuilder().setAddress(a.getAddress()),
+            b.toBuilder().setNamespace("1".repeat(32)))) {
+      assertEquals(List.of(), accepted("m", record(member.build(), Status.ALIVE, 0)));
+    }
+  }
+
+  @Test
+  void metadataIsLimitedInSize() {
+    var longest = "x".repeat(255);
+    List<BiConsumer<NodeMetadata.Builder, String>> fields =
+        List.of(
+            NodeMetadata.Builder::addDnsAddresses,
+            NodeMetadata.Builder::setRegion,
+            NodeMetadata.Builder::setZoneLabel,
+            NodeMetadata.Builder::setSwarmHost,
+            NodeMetadata.Builder::setVersion,
+            NodeMetadata.Builder::setLogPeerId);
+    for (var field : fields) {
+      var metadata = NodeMetadata.newBuilder();
+      field.accept(metadata, longest);
+      assertInstanceOf(Accepted.class, evaluate("m", metadataReply(m, metadata)));
+      field.accept(metadata, longest + "x");
+      assertDropped(DropReason.MALFORMED, "m", metadataReply(m, metadata));
+    }
+    for (var addresses : List.of(Collections.nCopies(33, "x"), Collections.nCopies(32, longest))) {
+      var metadata = NodeMetadata.newBuilder().addAllDnsAddresses(addresses);
+      assertDropped(DropReason.MALFORMED, "m", metadataReply(m, metadata));
+    }
+  }
+
+  @Test
+  void aRecordAboutAnotherProcessOfAKnownNodeIsAcceptedOnlyAsADiscovery() {
+    nanos += 30_000_000_000L;
+    assertEquals(1, accepted("m", record(member("a", 8), Status.ALIVE, 0)).size());
+    for (var record :
+        List.of(
+            record(a, Status.ALIVE, 5),
+            record(member("a", 8), Status.SUSPECT, 0),
+            record(member("b", 1), Status.SUSPECT, 0),
+            record(member("self", 2), Status.SUSPECT, 0))) {
+      assertEquals(List.of(), accepted("m", record));
+    }
+  }
+
+  @Test
+  void aNodeCannotReportItselfSuspectOrDeadOrReturnToAnOlderProcess() {
+    for (var record :
+        List.of(
+            record(a, Status.SUSPECT, 5),
+            record(a, Status.DEAD, 5),
+            record(member("a", 6), Status.ALIVE, 5))) {
+      assertEquals(List.of(), accepted("a", record));
+    }
+  }
+
+  @Test
+  void aNodeMovesToAnotherAddressOnlyAfterItsProcessHasLeft() {
+    var moved = member("a", 8).toBuilder().setAddress("a@192.0.2.1:7001").build();
+    var ping = from("a", Qualifiers.PING).setPing(ping(moved, self)).build();
+    assertDropped(DropReason.DUPLICATE, "a", ping);
+    members.clear();
+    assertInstanceOf(Accepted.class, evaluate("a", ping));
+  }
+
+  @Test
+  void aRestartAtTheSameAddressOrANewEnrolmentIsNoDuplicate() {
+    var enrolled =
+        new CertifiedSubject(CLUSTER, CertifiedSubject.Kind.NODE, "a", enrolment("another"));
+    var restarted = member("a", 8);
+    assertEquals(1, accepted("a", record(restarted, Status.ALIVE, 0)).size());
+    members.add(MemberIdentity.parse(restarted.getId()).orElseThrow());
+
+    var replacement =
+        a.toBuilder().setId("a/" + enrolled.enrolment() + "/9").setAddress("a@192.0.2.1:7001");
+    var ping = from("a", Qualifiers.PING).setPing(ping(replacement.build(), self)).build();
+    assertInstanceOf(Accepted.class, filter.evaluate(enrolled, ping));
+  }
+
+  @Test
+  void theRemovalOfAnOlderProcessLeavesTheCurrentOneKnown() {
+    filter.forget(MemberIdentity.parse(member("a", 6).getId()).orElseThrow());
+    filter.forget(MemberIdentity.parse(member("b", 1).getId()).orElseThrow());
+    assertEquals(1, accepted("m", record(a, Status.SUSPECT, 5)).size());
+  }
+
+  @Test
+  void theNumberOfSendersIsLimited() {
+    for (int i = 1; i < 1024; i++) {
+      assertInstanceOf(Accepted.class, evaluate("n" + i, sync("n" + i)));
+    }
+    assertDropped(DropReason.RATE_LIMITED, "m", sync("m"));
   }
 
   @Test
