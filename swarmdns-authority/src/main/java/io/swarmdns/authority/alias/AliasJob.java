@@ -68,9 +68,14 @@ public final class AliasJob implements GroupEvents.Listener {
     context.events().subscribe(this);
   }
 
-  /// Describes each ALIAS record whose addresses could not be updated, ordered by zone and owner.
-  public List<String> failures() {
-    return results.describeFailures();
+  /// An ALIAS record whose addresses could not be updated.
+  ///
+  /// @param description the owner, the reason and the start time
+  public record Failure(DomainName owner, String description) {}
+
+  /// Returns the failures, ordered by zone and owner.
+  public List<Failure> failures() {
+    return results.failures();
   }
 
   public AliasLookups lookups() {

@@ -72,20 +72,23 @@ final class AliasResults {
         .setSinceMillis(clock.millis());
   }
 
-  synchronized List<String> describeFailures() {
+  synchronized List<AliasJob.Failure> failures() {
     return zones.entrySet().stream()
         .filter(zone -> !zone.getValue().failures().isEmpty())
         .sorted(Map.Entry.comparingByKey())
         .flatMap(zone ->
             zone.getValue().failures().entrySet().stream()
-                .map(each ->
-                    "%s: %s (since %s)"
-                        .formatted(
-                            SourcePlans.describe(zone.getKey(), each.getKey()),
-                            each.getValue().getReason(),
-                            Instant.ofEpochMilli(each.getValue().getSinceMillis())
-                                .truncatedTo(ChronoUnit.SECONDS))))
+                .map(each -> describe(zone.getKey(), each.getKey(), each.getValue())))
         .toList();
+  }
+
+  private static AliasJob.Failure describe(
+      ZoneId zone, DomainName owner, AliasStatus.Failure failure) {
+    var since = Instant.ofEpochMilli(failure.getSinceMillis()).truncatedTo(ChronoUnit.SECONDS);
+    return new AliasJob.Failure(
+        owner,
+        "%s: %s (since %s)"
+            .formatted(SourcePlans.describe(zone, owner), failure.getReason(), since));
   }
 
   /// Waits until the requested records have been looked up, and returns their failures. Returns

@@ -1,5 +1,6 @@
 package io.swarmdns.server.warning;
 
+import io.swarmdns.authority.alias.AliasJob;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
@@ -225,15 +226,16 @@ public final class NodeWarnings {
                 .about("server " + first.server().address()));
   }
 
-  /// @param failures the name of each failing ALIAS record, with the reason
-  public static Optional<Problem> ofAliases(List<String> failures) {
+  public static Optional<Problem> ofAliases(List<AliasJob.Failure> failures) {
     return failures.stream()
         .findFirst()
         .map(first ->
             new Problem(
                     ProblemKind.ALIAS,
-                    "cannot resolve the ALIAS record of " + first + andMore(failures.size()))
-                .about("record " + first.replaceFirst("[: ].*", "")));
+                    "cannot resolve the ALIAS record of "
+                        + first.description()
+                        + andMore(failures.size()))
+                .about("record " + first.owner()));
   }
 
   public static Optional<Problem> ofSteering(List<String> problems) {

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.swarmdns.authority.alias.AliasJob;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.xfrin.UnconfirmedZone;
@@ -24,6 +25,7 @@ import io.swarmdns.zone.answer.AnswerKind;
 import io.swarmdns.zone.answer.Batch.Transport;
 import io.swarmdns.zone.answer.QueryEvent;
 import io.swarmdns.zone.answer.ZoneClass;
+import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.Rcode;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
@@ -180,7 +182,8 @@ class NodeWarningsTest {
     assertRaised("tls", NodeWarnings.ofCertificates(Map.of("tls", NOW), NOW));
     assertRaised(
         "files", NodeWarnings.ofFiles(1, List.of(new NodeStatus.FailedZone("a.", "no SOA"))));
-    assertRaised("alias", NodeWarnings.ofAliases(List.of("www.a.: timeout")));
+    var alias = new AliasJob.Failure(DomainName.parse("www.a."), "www.a.: timeout");
+    assertRaised("alias", NodeWarnings.ofAliases(List.of(alias)));
     assertRaised("steering", NodeWarnings.ofSteering(List.of("www.a.: no such pool")));
     assertRaised("journal", NodeWarnings.ofJournal(new JournalSummary(60_000, 0, 0)));
     var none = OptionalLong.empty();
