@@ -574,7 +574,8 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>flatten-maven-plugin</artifactId>
-            <version>1.10.1</version>
+            <!-- Later versions need Maven 3.9, and Debian 12 has 3.8. -->
+            <version>1.8.0</version>
             <executions>
               <execution>
                 <phase>verify</phase>

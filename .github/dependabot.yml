@@ -15,6 +15,8 @@ updates:
         versions: ["[3.7,)"]
       - dependency-name: org.apache.maven.plugins:maven-failsafe-plugin
         versions: ["[3.7,)"]
+      - dependency-name: org.codehaus.mojo:flatten-maven-plugin
+        versions: ["[1.9,)"]
 
   - package-ecosystem: npm
     directory: /swarmdns-admin
