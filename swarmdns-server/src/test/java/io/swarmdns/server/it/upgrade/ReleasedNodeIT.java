@@ -25,20 +25,39 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Type;
 
-/// Starts this version on the data directory and the backup of version 0.2.0, and expects the JSON
+/// Starts this version on the data directory and the backup of each release, and expects the JSON
 /// output that the release gave. The README beside the files describes their content.
 ///
-/// Certificates, statistics and deleted zones expire, so the node's clock is set to the time at
-/// which the files were written.
+/// Certificates, statistics and deleted zones expire, and timed changes become due, so the node's
+/// clock is set to the time at which the files were written.
+@ParameterizedClass
+@EnumSource(ReleasedNodeIT.Release.class)
 class ReleasedNodeIT {
-  private static final Path RELEASED =
-      Path.of("src/test/resources/released/0.2.0").toAbsolutePath();
-  private static final Instant WRITTEN = Instant.parse("2026-11-02T22:39:05Z");
+  enum Release {
+    V0_2_0("0.2.0", "2026-11-02T22:39:05Z"),
+    V0_3_0("0.3.0", "2026-12-05T10:09:21Z");
+
+    private final String version;
+    private final Instant written;
+
+    Release(String version, String written) {
+      this.version = version;
+      this.written = Instant.parse(written);
+    }
+
+    Path file(String name) {
+      return Path.of("src/test/resources/released", version, name).toAbsolutePath();
+    }
+  }
+
+  private final Release release;
 
   @TempDir
   @SuppressWarnings("NullAway.Init") // injected by JUnit
@@ -46,13 +65,16 @@ class ReleasedNodeIT {
 
   private final Map<String, String> environment = new HashMap<>();
 
+  ReleasedNodeIT(Release release) {
+    this.release = release;
+  }
+
   @BeforeEach
   void unpackAndSetTheClock() throws Exception {
-
-    var archive = RELEASED.resolve("node.tar.gz").toString();
+    var archive = release.file("node.tar.gz").toString();
     new Program("tar", "tar").run(home, List.of("--no-same-owner", "-xzf", archive)).mustSucceed();
     var clock = new FakeClock(home.resolve("clock"));
-    clock.set(WRITTEN);
+    clock.set(release.written);
     environment.putAll(clock.environment());
     environment.put("SWARMDNS_PASSPHRASE", "golden files");
   }
@@ -119,11 +141,27 @@ class ReleasedNodeIT {
     owner.run("record list signed.test new RRSIG", "new.signed.test.");
     owner.run("zone undelete deleted.test --wait live");
     assertTrue(node.answers("www.deleted.test.", "192.0.2.3"));
+    if (release != Release.V0_2_0) {
+      assertUsesTheDataOfLevel12(node, owner);
+    }
+  }
+
+  private void assertUsesTheDataOfLevel12(TestNode node, Operator owner) throws IOException {
+    assertTrue(node.answers("temporary.timed.test.", "198.51.100.5"));
+    owner.run("change cancel timed.test 587a17e7 --wait live");
+    assertEquals(Rcode.NXDOMAIN, node.rcode("temporary.timed.test."));
+
+    // The revoked grant had the number 2.
+    owner.run("grant transfer timed.test --key transfer -o json", "'number':3,");
+
+    var export = home.resolve("export");
+    owner.run("export " + export);
+    assertTrue(Files.readString(export.resolve("zones.yaml")).contains("*.k8s"));
   }
 
   /// @param file maps commands to their output
-  private static void assertOutput(TestNode node, String file) throws IOException {
-    var recorded = JsonParser.parseString(Files.readString(RELEASED.resolve(file)));
+  private void assertOutput(TestNode node, String file) throws IOException {
+    var recorded = JsonParser.parseString(Files.readString(release.file(file)));
     for (var entry : recorded.getAsJsonObject().entrySet()) {
       var output = node.ctl((entry.getKey() + " -o json").split(" ")).mustSucceed();
       var json = output.replaceAll("(?m)^swarmctl: warning: .*$", "");
