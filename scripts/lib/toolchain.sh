@@ -3,7 +3,7 @@
 
 readonly JDK_MIN=25
 readonly JDK_PACKAGE=openjdk-$JDK_MIN-jdk-headless
-readonly MAVEN_VERSION=3.9.11
+readonly MAVEN_VERSION=3.10.3
 readonly APT_LOCK_SECONDS_MAX=600
 
 # The directory for tools that are not installed as system packages.

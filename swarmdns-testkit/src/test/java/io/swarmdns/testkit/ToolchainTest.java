@@ -36,7 +36,7 @@ final class ToolchainTest {
       "bash cp curl gzip id mkdir mktemp mv readlink rm sed grep sha256sum sha512sum sleep tail tar uname";
   private static final String JDK = "/releases/jdk.tar.gz";
   private static final String MAVEN =
-      "/maven/maven-3/3.9.11/binaries/apache-maven-3.9.11-bin.tar.gz";
+      "/maven/maven-3/3.10.3/binaries/apache-maven-3.10.3-bin.tar.gz";
 
   @TempDir Path home;
   private HttpServer server;
@@ -72,7 +72,7 @@ final class ToolchainTest {
     installOnly(downloader);
     var first = setUp().mustSucceed();
     assertTrue(first.contains("installing Eclipse Temurin 25 in " + cache("temurin")), first);
-    assertTrue(first.contains("installing Apache Maven 3.9.11 in " + cache("maven")), first);
+    assertTrue(first.contains("installing Apache Maven 3.10.3 in " + cache("maven")), first);
     var tools = cache("temurin") + " " + cache("maven/bin/mvn") + "\n";
     assertTrue(first.endsWith(tools), first);
 
