@@ -54,12 +54,16 @@ import io.swarmdns.proto.SettingKey.Kind;
 /// request's zone. It names its HTTP routes, or the reason why it has none. Rows do not write audit
 /// entries: every node derives the audit log from the committed changes, which carry the caller's
 /// name.
-record AdminOperations(OperationTable rows, AdminContext context, GroupHandlerRegistry groups) {
+record AdminOperations(
+    OperationTable rows,
+    AdminContext context,
+    HandlerComponents components,
+    GroupHandlerRegistry groups) {
   private static final String NEEDS_BACKUP_KEY =
       "it is a step of decrypting a backup, which swarmctl does with a recipient's private key";
 
   void addAll(StatusHandler status, ZoneMoveHandler moves, BindableService service) {
-    new ZoneAdminOperations(rows, context, groups, service).addAll(moves);
+    new ZoneAdminOperations(rows, context, components, groups, service).addAll(moves);
     addSteering();
     addViews();
     addStatistics();
@@ -94,7 +98,10 @@ record AdminOperations(OperationTable rows, AdminContext context, GroupHandlerRe
   private void addDoctor(BindableService service) {
     rows.unary(AdminGrpc.getDoctorMethod(), READ, new DoctorHandler(context, service)::report)
         .http("GET doctor?external", "Checks whether the cluster is ready for production");
-    rows.unary(AdminGrpc.getExamineNodeMethod(), READ, new NodeExaminer(context)::examine)
+    rows.unary(
+            AdminGrpc.getExamineNodeMethod(),
+            READ,
+            new NodeExaminer(context, components.issuer())::examine)
         .forwardable()
         .noHttp("the doctor's report includes its results");
   }
@@ -248,7 +255,7 @@ record AdminOperations(OperationTable rows, AdminContext context, GroupHandlerRe
     rows.unary(AdminGrpc.getSetZoneDefaultsMethod(), MANAGE, policy::setZoneDefaults)
         .http("PUT zone-defaults", "Sets the defaults for zones");
 
-    var audit = new AuditHandler(context, AuditReader.of(context.dataDirectory()));
+    var audit = new AuditHandler(context, AuditReader.of(context.nodeInfo().dataDirectory()));
     rows.unary(AdminGrpc.getGetAuditMethod(), READ, (_, request) -> audit.get(request))
         .forwardable()
         .http(
@@ -268,7 +275,7 @@ record AdminOperations(OperationTable rows, AdminContext context, GroupHandlerRe
         .forClusterManagers()
         .http("DELETE tokens/{id}", "Revokes a join token");
 
-    var administrators = new AdministratorHandler(context);
+    var administrators = new AdministratorHandler(context, components.issuer());
     rows.unary(AdminGrpc.getCreateAdminMethod(), MANAGE, administrators::create)
         .forClusterManagers()
         .http("POST admins 201", "Issues an administrator's certificate");
@@ -278,16 +285,20 @@ record AdminOperations(OperationTable rows, AdminContext context, GroupHandlerRe
         .forClusterManagers()
         .http("DELETE admins/{name}?force", "Revokes an administrator");
 
-    var issuer = new IssuerHandler(context);
+    var issuer = new IssuerHandler(context, components.issuer());
     rows.unary(AdminGrpc.getShowIssuerMethod(), READ, (_, _) -> issuer.show())
         .http("GET issuer", "Returns the status of the issuing certificate");
     rows.unary(AdminGrpc.getReplaceIssuerMethod(), MANAGE, issuer::replace)
         .forClusterManagers()
         .http("POST issuer", "Replaces the issuing certificate");
-    rows.unary(AdminGrpc.getRepairKeysMethod(), MANAGE, new KeyRepairHandler(context)::repair)
+    rows.unary(
+            AdminGrpc.getRepairKeysMethod(),
+            MANAGE,
+            new KeyRepairHandler(context, components.issuer())::repair)
         .forClusterManagers()
         .http("POST issuer/repair", "Repairs the keys that depend on a lost issuing key");
-    rows.unary(AdminGrpc.getConfirmClockMethod(), MANAGE, new ClockHandler(context)::confirm)
+    var clock = new ClockHandler(context, components.status().clocks());
+    rows.unary(AdminGrpc.getConfirmClockMethod(), MANAGE, clock::confirm)
         .forClusterManagers()
         .http("POST clock/confirm", "Declares that the clocks of the nodes are right");
 
@@ -350,7 +361,7 @@ record AdminOperations(OperationTable rows, AdminContext context, GroupHandlerRe
     rows.unary(
             AdminGrpc.getGetBackupHistoryMethod(),
             READ,
-            (_, _) -> new BackupHistoryHandler(context).history())
+            (_, _) -> new BackupHistoryHandler(context, components.vaults().get()).history())
         .http("GET backup-history", "Lists all backups and restore drills");
     rows.unary(AdminGrpc.getAddRecipientMethod(), MANAGE, backups::addRecipient)
         .forClusterManagers()
@@ -361,7 +372,7 @@ record AdminOperations(OperationTable rows, AdminContext context, GroupHandlerRe
     rows.unary(AdminGrpc.getBackUpNowMethod(), MANAGE, (actor, _) -> backups.backUpNow(actor))
         .http("POST backups 202", "Starts a backup of all placement groups");
 
-    var restore = new BackupRestoreHandler(context);
+    var restore = new BackupRestoreHandler(context, components.vaults());
     rows.streaming(
             AdminGrpc.getListObjectsMethod(),
             READ,

@@ -26,17 +26,17 @@ public final class AdminService implements BindableService {
   private final StatusHandler status;
 
   /// @param context the context of a node that has already joined its cluster
-  public AdminService(AdminContext context) {
+  public AdminService(AdminContext context, HandlerComponents components) {
     this.context = context;
 
     operations = new OperationTable(context);
     groups = new GroupHandlerRegistry(context, operations.calls());
     context.state().setGuardServices(new NodeGuardServices(context, groups.lookups()));
-    var moves = new ZoneMoveHandler(context, groups);
+    var moves = new ZoneMoveHandler(context, groups, components.leaders());
     maintenance = new GroupMaintenance(context, groups, moves.moves());
     maintenance.start();
-    status = new StatusHandler(context, groups);
-    new AdminOperations(operations, context, groups).addAll(status, moves, this);
+    status = new StatusHandler(context, groups, components.status(), components.issuer());
+    new AdminOperations(operations, context, components, groups).addAll(status, moves, this);
   }
 
   @Override

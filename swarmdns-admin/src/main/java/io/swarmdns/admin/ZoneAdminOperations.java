@@ -55,6 +55,7 @@ import io.swarmdns.proto.ZoneRequest;
 record ZoneAdminOperations(
     OperationTable rows,
     AdminContext context,
+    HandlerComponents components,
     GroupHandlerRegistry groups,
     BindableService service) {
   void addAll(ZoneMoveHandler moves) {
@@ -219,7 +220,7 @@ record ZoneAdminOperations(
     rows.streaming(
             AdminGrpc.getCompareZoneMethod(),
             EDIT,
-            new CompareHandler(context, groups, primaries::source)::compare)
+            new CompareHandler(context, groups, components.comparer(), primaries::source)::compare)
         .routeByZone(CompareZoneRequest::getOrigin)
         .http("POST zones/{zone}/compare", "Compares a zone with another server");
     rows.unary(AdminGrpc.getChangeAutoPrimaryMethod(), MANAGE, primaries::changeAutoPrimary)
@@ -278,7 +279,10 @@ record ZoneAdminOperations(
         .http("POST zones/{zone}/signing", "Signs a zone, with new or imported keys");
     rows.unary(AdminGrpc.getEndSigningMethod(), MANAGE, signing::endSigning)
         .http("DELETE zones/{zone}/signing?at_once", "Stops signing a zone");
-    rows.unary(AdminGrpc.getGetSigningMethod(), READ, (_, request) -> signing.status(request))
+    rows.unary(
+            AdminGrpc.getGetSigningMethod(),
+            READ,
+            (_, request) -> signing.status(request, components.nameServers()))
         .routeByZone(ZoneRequest::getOrigin)
         .http(
             "GET zones/{zone}/signing",

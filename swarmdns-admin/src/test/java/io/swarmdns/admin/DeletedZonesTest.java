@@ -215,12 +215,7 @@ class DeletedZonesTest {
   private void transfer(String text) throws Exception {
     var zone = ZoneId.ofOrigin(NAME);
     var group = n1.rootGroup.context;
-    var next =
-        n1.context
-            .loader()
-            .load(TextSource.of("text", text), zone, _ -> {})
-            .version()
-            .orElseThrow();
+    var next = n1.loader.load(TextSource.of("text", text), zone, _ -> {}).version().orElseThrow();
     var names = new ZoneNameRegistry(group, group, n1.context.settings());
     try (var base = n1.store.lease(zone).orElse(null)) {
       var outcome =

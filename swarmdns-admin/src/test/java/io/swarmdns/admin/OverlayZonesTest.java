@@ -83,7 +83,8 @@ class OverlayZonesTest {
     node.store.signBy(signer);
     node.state.setTextSigner(text -> signer.sign(text, node.store, workers));
     var jobs = node.jobContext(new JobScheduler(timer, workers));
-    new SigningScheduler(jobs, signer, node.zoneKeys, context.parents(), context.nameServers())
+    new SigningScheduler(
+            jobs, signer, node.zoneKeys, context.parents(), node.components.nameServers())
         .start();
     var view = View.newBuilder().setName("office");
     var _ = node.admin().putView(PutViewRequest.newBuilder().setView(view).build());

@@ -109,7 +109,7 @@ class ReverseZoneReplacementTest {
 
     byte[] text = ZONE.getBytes(StandardCharsets.UTF_8);
     var source = new TextSource("text", text.length, () -> new ByteArrayInputStream(text));
-    var next = node.context.loader().load(source, ID, _ -> {}).version().orElseThrow();
+    var next = node.loader.load(source, ID, _ -> {}).version().orElseThrow();
     var group = node.context.rootGroup();
     var names = new ZoneNameRegistry(group, group, node.context.settings());
     try (var base = node.store.lease(ID).orElseThrow()) {

@@ -102,7 +102,8 @@ class SignatureRenewalTest {
     var client = new DnsClient(TransferLimits.DEFAULT, parent, context.clock(), context.random());
     var parents =
         new ParentZones(jobs.locator(), jobs::heldGroup, List::of, new RRsetClient(client));
-    new SigningScheduler(jobs, signer, node.zoneKeys, parents, context.nameServers()).start();
+    new SigningScheduler(jobs, signer, node.zoneKeys, parents, node.components.nameServers())
+        .start();
   }
 
   @AfterEach

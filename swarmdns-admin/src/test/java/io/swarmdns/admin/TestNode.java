@@ -19,9 +19,10 @@ import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.grpc.util.MutableHandlerRegistry;
+import io.swarmdns.admin.node.StatusSources;
 import io.swarmdns.admin.rpc.AdminContext;
-import io.swarmdns.admin.rpc.AdminContext.IssuerStore;
 import io.swarmdns.admin.rpc.GossipNodeState;
+import io.swarmdns.admin.rpc.IssuerStore;
 import io.swarmdns.admin.rpc.LocalNodeInfo;
 import io.swarmdns.admin.rpc.SteeringState;
 import io.swarmdns.authority.alias.AliasJob;
@@ -141,6 +142,8 @@ public final class TestNode implements AutoCloseable {
   public final AdminService service;
   public final ZoneKeyGenerator zoneKeys;
   public final AdminContext context;
+  final HandlerComponents components;
+  final ZoneTextLoader loader;
   public volatile Optional<AliasJob> aliases = Optional.empty();
   final ClusterCa authority;
 
@@ -276,13 +279,57 @@ public final class TestNode implements AutoCloseable {
             authority.root(),
             rootGroup.context,
             number -> Optional.ofNullable(groups.get(number)).map(group -> group.context),
-            this::leader,
             this::remoteGroups,
             this::remoteGroups,
             node -> Optional.ofNullable(gossip.get(node)),
-            List::of,
-            () -> hasIssuerKey ? Optional.of(authority) : Optional.empty(),
+            zoneKeys,
+            new ParentZones(
+                new ZoneLocator(state::settings, store),
+                zone ->
+                    Optional.ofNullable(groups.get(state.settings().placedZone(zone).getGroup()))
+                        .map(group -> group.context),
+                List::of,
+                rrsets),
+            new LocalNodeInfo(
+                Optional::empty,
+                Map::of,
+                () -> 0,
+                () ->
+                    hasIssuerKey
+                        ? Optional.of(BackupSigners.of(authority).keys())
+                        : Optional.empty(),
+                directory,
+                () -> 0,
+                Optional.empty(),
+                new NodeStatistics(
+                    served,
+                    new StatisticsFile(directory.resolve("statistics"), () -> 0),
+                    new StatisticsOptions(1 << 20, List.of(), Set.of()),
+                    clock)),
+            secondaries(),
+            new SteeringState(
+                new NoChecks(),
+                drains,
+                List::of,
+                () -> PoolReport.of(List.of(), _ -> Optional.empty()),
+                () -> aliases),
+            new AddressGuard(List.of(), _ -> false),
+            served,
+            workers,
+            timer,
+            clock,
+            duration -> sleeper.sleep(duration),
+            random);
+    loader = new ZoneTextLoader(hasher, clock);
+    components =
+        new HandlerComponents(
+            new StatusSources(List::of, events.scheduler()::status, () -> clocks),
             new IssuerStore() {
+              @Override
+              public Optional<ClusterCa> authority() {
+                return hasIssuerKey ? Optional.of(authority) : Optional.empty();
+              }
+
               @Override
               public X509Certificate ownIssuer() {
                 return authority.issuer();
@@ -298,51 +345,11 @@ public final class TestNode implements AutoCloseable {
                 pendingIssuerKey.set(key);
               }
             },
-            zoneKeys,
-            new DnskeyCheck(state::settings, Map::of, rrsets),
-            new ParentZones(
-                new ZoneLocator(state::settings, store),
-                zone ->
-                    Optional.ofNullable(groups.get(state.settings().placedZone(zone).getGroup()))
-                        .map(group -> group.context),
-                List::of,
-                rrsets),
-            () -> SecondaryTestNodes.refreshScheduler(this).comparer(),
-            () -> clocks,
-            new LocalNodeInfo(
-                Optional::empty,
-                Map::of,
-                () -> 0,
-                () ->
-                    hasIssuerKey
-                        ? Optional.of(BackupSigners.of(authority).keys())
-                        : Optional.empty(),
-                () -> 0,
-                Optional.empty(),
-                new NodeStatistics(
-                    served,
-                    new StatisticsFile(directory.resolve("statistics"), () -> 0),
-                    new StatisticsOptions(1 << 20, List.of(), Set.of()),
-                    clock)),
-            new ZoneTextLoader(hasher, clock),
-            directory,
             () -> new ReachableVaults(vault, () -> Map.of(name, vault), (_, _) -> true),
-            secondaries(),
-            events.scheduler()::status,
-            new NoChecks(),
-            new SteeringState(
-                drains,
-                List::of,
-                () -> PoolReport.of(List.of(), _ -> Optional.empty()),
-                () -> aliases),
-            new AddressGuard(List.of(), _ -> false),
-            served,
-            workers,
-            timer,
-            clock,
-            duration -> sleeper.sleep(duration),
-            random);
-    service = new AdminService(context);
+            this::leader,
+            () -> SecondaryTestNodes.refreshScheduler(this).comparer(),
+            new DnskeyCheck(state::settings, Map::of, rrsets));
+    service = new AdminService(context, components);
     var loopback = InetAddress.getLoopbackAddress();
     var address = InProcessServerBuilder.generateName();
     ServerBuilder<?> builder =

@@ -229,7 +229,7 @@ class ZoneMovesTest {
               if (steps.getAndDecrement() == 0) {
                 throw new IllegalStateException("dies");
               }
-              return n1.context.leaders().apply(group);
+              return n1.components.leaders().apply(group);
             },
             (_, _, _) -> Coverage.ALL,
             n1.context.sleeper(),

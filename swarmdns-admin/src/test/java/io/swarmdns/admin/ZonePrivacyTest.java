@@ -285,7 +285,7 @@ class ZonePrivacyTest {
             "text",
             text.length(),
             () -> new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
-    var next = node.context.loader().load(source, zone, _ -> {}).version().orElseThrow();
+    var next = node.loader.load(source, zone, _ -> {}).version().orElseThrow();
     try (var base = node.store.lease(zone).orElse(null)) {
       var outcome =
           new TransferSubmitter(group, names, node.context.random(), List.of())
@@ -340,7 +340,7 @@ class ZonePrivacyTest {
             "text",
             ZONE.length(),
             () -> new ByteArrayInputStream(ZONE.getBytes(StandardCharsets.UTF_8)));
-    var version = node.context.loader().load(source, file, _ -> {}).version().orElseThrow();
+    var version = node.loader.load(source, file, _ -> {}).version().orElseThrow();
     node.state.setZoneFiles(new GroupContents.ZoneFiles("n1", file::equals));
     node.store.commitInTurn(List.of(new ZoneChange.Replace(version)));
     assertFails(

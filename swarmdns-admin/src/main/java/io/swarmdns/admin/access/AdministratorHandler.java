@@ -6,6 +6,7 @@ import io.swarmdns.admin.node.NodeHandler;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.admin.rpc.IssuerStore;
 import io.swarmdns.admin.rpc.NodeTable;
 import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.authority.leader.NodePermissions;
@@ -31,7 +32,7 @@ import java.util.HexFormat;
 
 /// Creates, lists and revokes administrators. An administrator is a user or a program with its own
 /// client certificate and an access level.
-public record AdministratorHandler(AdminContext context) {
+public record AdministratorHandler(AdminContext context, IssuerStore issuer) {
   private static final int COUNT_MAX = 1_000;
   private static final int ZONES_MAX = 1_000;
 
@@ -94,7 +95,7 @@ public record AdministratorHandler(AdminContext context) {
   }
 
   private CreateAdminReply certify(String name, String enrolment, ByteString signingRequest) {
-    var authority = context.authority().get().orElseThrow(this::noIssuer);
+    var authority = issuer.authority().orElseThrow(this::noIssuer);
     var subject =
         new CertifiedSubject(authority.cluster(), CertifiedSubject.Kind.ADMIN, name, enrolment);
     try {

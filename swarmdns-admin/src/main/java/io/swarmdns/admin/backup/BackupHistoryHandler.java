@@ -53,8 +53,8 @@ public final class BackupHistoryHandler {
   private final Set<ByteString> predecessors = new HashSet<>();
 
   /// Each instance handles a single call.
-  public BackupHistoryHandler(AdminContext context) {
-    vaults = context.vaults().get();
+  public BackupHistoryHandler(AdminContext context, ReachableVaults vaults) {
+    this.vaults = vaults;
     settings = context.clusterSettings();
     for (var setting : settings.all(Kind.BACKUP_RECIPIENT)) {
       var recipient = Recipient.parse(setting.getBackupRecipient().getRecipient());

@@ -17,6 +17,7 @@ import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.cluster.backup.drill.DrillProcess;
 import io.swarmdns.cluster.backup.keys.BackupSigners;
 import io.swarmdns.cluster.backup.restore.ZoneBackupReader;
+import io.swarmdns.cluster.backup.vault.ReachableVaults;
 import io.swarmdns.peer.channel.ResponseStream;
 import io.swarmdns.proto.BackupDrill;
 import io.swarmdns.proto.DrillRequest;
@@ -45,6 +46,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// Reads backups for clients: stored objects in encrypted form, and single zones if the client
@@ -62,10 +64,12 @@ public final class BackupRestoreHandler {
   private static final int NAMES_MAX = 8_000;
 
   private final AdminContext context;
+  private final Supplier<ReachableVaults> vaults;
   private final AtomicBoolean drilling = new AtomicBoolean();
 
-  public BackupRestoreHandler(AdminContext context) {
+  public BackupRestoreHandler(AdminContext context, Supplier<ReachableVaults> vaults) {
     this.context = context;
+    this.vaults = vaults;
   }
 
   public void listObjects(String start, ResponseStream<ObjectNames> responses)
@@ -73,7 +77,7 @@ public final class BackupRestoreHandler {
     if (!start.matches("[a-z]*|[a-z]+/[0-9a-f/-]*")) {
       throw Arguments.invalid("invalid prefix for backup object names");
     }
-    var names = context.vaults().get().list(start).stream().map(ObjectName::text).toList();
+    var names = vaults.get().list(start).stream().map(ObjectName::text).toList();
     for (int at = 0; at < names.size(); at += NAMES_MAX) {
       var some = names.subList(at, Math.min(names.size(), at + NAMES_MAX));
       responses.sendBlocking(ObjectNames.newBuilder().addAllNames(some).build());
@@ -87,7 +91,7 @@ public final class BackupRestoreHandler {
         ObjectName.parse(name).orElseThrow(() -> Arguments.invalid("invalid backup object name"));
     byte[] bytes;
     try {
-      bytes = context.vaults().get().read(object, OBJECT_BYTES_MAX);
+      bytes = vaults.get().read(object, OBJECT_BYTES_MAX);
     } catch (NoSuchFileException e) {
       throw Arguments.notFound("backup object " + object + " not found");
     }
@@ -101,8 +105,7 @@ public final class BackupRestoreHandler {
   }
 
   private ZoneBackupReader zones(SavedZoneRequest request, Consumer<String> warnings) {
-    return new ZoneBackupReader(
-        context.vaults().get(), signer(), request.getBranchesList(), warnings);
+    return new ZoneBackupReader(vaults.get(), signer(), request.getBranchesList(), warnings);
   }
 
   private SignerKeys signer() {
@@ -119,7 +122,7 @@ public final class BackupRestoreHandler {
       throw Arguments.exhausted("a restore drill is already running on this node");
     }
     try {
-      var vault = context.vaults().get();
+      var vault = vaults.get();
       var drill =
           new io.swarmdns.cluster.backup.drill.BackupDrill(context.groups(), vault, DRILL_LAG_MAX);
       var cluster = context.clusterSettings();

@@ -7,6 +7,7 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.Diagnostics;
 import io.swarmdns.admin.rpc.ZoneNotFound;
 import io.swarmdns.admin.zone.edit.ViewWarnings;
+import io.swarmdns.authority.dnssec.DnskeyCheck;
 import io.swarmdns.authority.dnssec.DnssecOperations;
 import io.swarmdns.authority.dnssec.DnssecOperations.KeyRole;
 import io.swarmdns.authority.dnssec.KnownDs;
@@ -188,7 +189,8 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
 
   /// Returns the DNSSEC status of a zone. On request, the status also shows which keys the zone's
   /// name servers serve during a rollover.
-  public ZoneSigning status(ZoneRequest request) throws InterruptedException {
+  public ZoneSigning status(ZoneRequest request, DnskeyCheck nameServers)
+      throws InterruptedException {
     var id = Arguments.zone(request.getOrigin());
     var signing = show(id);
     var lease = request.getNameServers() ? lease(id) : Optional.<Lease<ZoneVersion>>empty();
@@ -198,8 +200,7 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
     try (var zone = lease.get()) {
       var history = localGroup(id).flatMap(group -> group.state().history(id));
       return signing.toBuilder()
-          .addAllServers(
-              context.nameServers().duringRollover(zone.get(), history.orElse(List.of())))
+          .addAllServers(nameServers.duringRollover(zone.get(), history.orElse(List.of())))
           .build();
     }
   }

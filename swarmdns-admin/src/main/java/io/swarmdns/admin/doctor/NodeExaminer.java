@@ -3,6 +3,7 @@ package io.swarmdns.admin.doctor;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.admin.rpc.IssuerStore;
 import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.authority.notify.NotifyAction;
 import io.swarmdns.authority.notify.SecondaryReply;
@@ -13,7 +14,7 @@ import java.nio.file.Files;
 import java.util.stream.Stream;
 
 /// Gathers the facts for the doctor that only this node can know. Blocks.
-public record NodeExaminer(AdminContext context) {
+public record NodeExaminer(AdminContext context, IssuerStore issuer) {
   static final int ZONES_MAX = 10;
 
   public NodeExamination examine(Actor actor, ExamineNodeRequest request) {
@@ -27,7 +28,7 @@ public record NodeExaminer(AdminContext context) {
     services.entrySet().stream()
         .filter(service -> !service.getValue())
         .forEach(service -> facts.addUntrustedServices(service.getKey()));
-    var data = context.dataDirectory().toAbsolutePath().normalize();
+    var data = context.nodeInfo().dataDirectory().toAbsolutePath().normalize();
     Stream.of(
             data.resolveSibling("swarm-root.key"),
             data.resolve("swarm-root.key"),
@@ -45,7 +46,7 @@ public record NodeExaminer(AdminContext context) {
   /// 1996 §3.10). Only primary nodes send NOTIFY.
   private void notifySecondaries(ZoneId id, NodeExamination.Builder facts) {
     try (var zone = context.state().leaseInAnyGroup(id).orElse(null)) {
-      if (zone != null && context.authority().get().isPresent()) {
+      if (zone != null && issuer.authority().isPresent()) {
         context
             .secondaries()
             .send(

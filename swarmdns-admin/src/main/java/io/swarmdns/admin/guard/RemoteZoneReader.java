@@ -5,6 +5,7 @@ import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingStub;
 import io.swarmdns.proto.ExportRequest;
+import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.TextSource;
@@ -46,8 +47,7 @@ record RemoteZoneReader(AdminContext context) {
   }
 
   private Optional<ZoneVersion> load(ZoneId zone, String text) {
-    return context
-        .loader()
+    return new ZoneTextLoader(context.store().hasher(), context.clock())
         .load(TextSource.of(zone.toString(), text), zone, _ -> {}, serial -> serial)
         .version();
   }

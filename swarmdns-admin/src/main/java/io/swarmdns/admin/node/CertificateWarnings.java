@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Finds the certificates of the cluster and of its administrators that end soon.
-record CertificateWarnings(AdminContext context, Instant now) {
+record CertificateWarnings(AdminContext context, IssuerHandler issuer, Instant now) {
   private static final Duration ADMINISTRATOR_EXPIRY_NOTICE = Duration.ofDays(30);
 
   /// The notice period is long, because the root key may have to be retrieved from offline storage.
@@ -49,11 +49,11 @@ record CertificateWarnings(AdminContext context, Instant now) {
   }
 
   private Optional<Problem> ofIssuer(Instant rootExpiry) {
-    var expiry = IssuerHandler.expiry(context);
+    var expiry = issuer.expiry();
     if (!expiry.isBefore(rootExpiry)) {
       return Optional.empty(); // A replacement would end at the same time.
     }
-    if (!Certificates.isValidAt(IssuerHandler.effective(context), now)) {
+    if (!Certificates.isValidAt(issuer.effective(), now)) {
       return Optional.of(
           new Problem(
               ProblemKind.ISSUER_EXPIRY,

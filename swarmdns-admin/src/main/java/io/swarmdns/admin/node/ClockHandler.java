@@ -13,16 +13,17 @@ import io.swarmdns.proto.ConfirmClockReply;
 import io.swarmdns.proto.ConfirmClockRequest;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.Supplier;
 
 /// Records an operator's confirmation of the time. Every node whose clock agrees then ends its
 /// doubt.
-public record ClockHandler(AdminContext context) {
+public record ClockHandler(AdminContext context, Supplier<ClockSkew> skew) {
   private static final Duration DIFFERENCE_MAX = Duration.ofMinutes(10);
 
   public ConfirmClockReply confirm(Actor actor, ConfirmClockRequest request)
       throws InterruptedException {
     context.requireLevel(FeatureLevel.RETENTION_TIME);
-    var clocks = context.clocks().get();
+    var clocks = skew.get();
     if (clocks.agreementOf(context.node()) != ClockSkew.Agreement.AGREES) {
       throw Arguments.failedPrecondition(
           "the time was not confirmed: " + clocks.warning().orElseThrow());

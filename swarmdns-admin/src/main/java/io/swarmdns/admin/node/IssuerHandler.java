@@ -5,6 +5,7 @@ import io.grpc.Status;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.admin.rpc.IssuerStore;
 import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
@@ -33,32 +34,32 @@ import java.util.stream.Stream;
 
 /// Shows the cluster's issuing certificate, and replaces it with a new one that is signed by the
 /// root key.
-public record IssuerHandler(AdminContext context) {
+public record IssuerHandler(AdminContext context, IssuerStore store) {
 
   /// Returns the expiry time of the current issuing certificate. All certificates issued with it
   /// become invalid at the same time.
-  static Instant expiry(AdminContext context) {
-    return effective(context).getNotAfter().toInstant();
+  Instant expiry() {
+    return effective().getNotAfter().toInstant();
   }
 
   /// Returns the certificate from `swarmdnsd renew-issuer` while the published one is invalid.
-  static X509Certificate effective(AdminContext context) {
-    var published = current(context);
-    var own = context.issuerStore().ownIssuer();
+  X509Certificate effective() {
+    var published = current();
+    var own = store.ownIssuer();
     return !Certificates.isValidAt(published, context.clock().instant())
             && own.getPublicKey().equals(published.getPublicKey())
         ? own
         : published;
   }
 
-  private static X509Certificate current(AdminContext context) {
+  private X509Certificate current() {
     var issuer = context.clusterSettings().issuer();
-    return issuer.map(Certificates::of).orElseGet(context.issuerStore()::ownIssuer);
+    return issuer.map(Certificates::of).orElseGet(store::ownIssuer);
   }
 
   public IssuerStatus show() {
     var settings = context.clusterSettings();
-    var certificate = current(context);
+    var certificate = current();
     return IssuerStatus.newBuilder()
         .setRoot(Certificates.encoded(context.rootCertificate()))
         .setName(name(certificate))
@@ -102,7 +103,7 @@ public record IssuerHandler(AdminContext context) {
     SettingsWriter.requireLevel(
         settings,
         settings.issuer().isEmpty() ? FeatureLevel.ISSUER_REPLACED : FeatureLevel.FORMER_ISSUERS);
-    if (!context.issuerStore().hasKeys()) {
+    if (!store.hasKeys()) {
       throw Arguments.failedPrecondition(
           "node "
               + context.node()
@@ -119,13 +120,13 @@ public record IssuerHandler(AdminContext context) {
     }
     var issuing = issuing(request);
     var name = name(issuing.certificate());
-    if (name.equals(name(current(context)))) {
+    if (name.equals(name(current()))) {
       throw Arguments.invalid(
           "the new issuing certificate must have a different subject name than the current one");
     }
     try {
       requireUsable(issuing);
-      context.issuerStore().addPending(issuing.key());
+      store.addPending(issuing.key());
     } catch (GeneralSecurityException e) {
       throw Arguments.invalid(
           "the new issuing certificate is not signed by this cluster's root key: "
@@ -141,7 +142,7 @@ public record IssuerHandler(AdminContext context) {
   private SettingsChange.Builder replacement(Settings now, X509Certificate certificate) {
     long formerMillis =
         Math.max(
-            Certificates.created(current(context)).toEpochMilli(),
+            Certificates.created(current()).toEpochMilli(),
             now.issuer().map(Issuer::getSinceMillis).orElse(0L));
     var issuer =
         Issuer.newBuilder()

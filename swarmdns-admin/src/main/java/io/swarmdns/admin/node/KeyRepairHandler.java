@@ -5,6 +5,7 @@ import io.swarmdns.admin.acme.CertificateKeys;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.admin.rpc.IssuerStore;
 import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.authority.dnssec.keys.ZoneKeys;
 import io.swarmdns.authority.problem.ProblemKind;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
 
 /// Restores the access to the private DNSSEC and ACME keys after the issuing key that encrypted
 /// them was lost. Every repair can be repeated after an interruption. Blocks.
-public record KeyRepairHandler(AdminContext context) {
+public record KeyRepairHandler(AdminContext context, IssuerStore issuer) {
   private static final int SECRET_BYTES = 32;
   private static final List<Kind> KINDS =
       List.of(Kind.SIGNED_ZONE, Kind.DELETED_ZONE_KEYS, Kind.TLS_CERTIFICATE);
@@ -35,9 +36,8 @@ public record KeyRepairHandler(AdminContext context) {
   public RepairKeysReply repair(Actor actor, RepairKeysRequest request)
       throws InterruptedException {
     var authority =
-        context
+        issuer
             .authority()
-            .get()
             .orElseThrow(() ->
                 Arguments.failedPrecondition(
                     "node "

@@ -5,6 +5,7 @@ import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.problem.ProblemMessages;
 import io.swarmdns.authority.problem.Remedy;
+import io.swarmdns.peer.identity.ClockSkew;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.NodeStatus;
 import io.swarmdns.proto.NodeStatus.Liveness;
@@ -20,9 +21,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /// Finds the problems of the cluster's nodes, as this node sees them.
-record MemberWarnings(AdminContext context, SwarmStatus status) {
+record MemberWarnings(AdminContext context, SwarmStatus status, ClockSkew clocks) {
   Optional<Problem> ofClocks() {
-    var clocks = context.clocks().get();
     var skewed = String.join(", ", new TreeSet<>(clocks.skewedNodes().keySet()));
     return clocks.warning().map(text -> ofNode(skewed, ProblemKind.CLOCK_SKEW, text, Remedy.NONE));
   }
@@ -178,7 +178,7 @@ record MemberWarnings(AdminContext context, SwarmStatus status) {
   /// node might itself be cut off, which is assumed if no leader is reachable, or if this node is a
   /// follower and at least half of the nodes are unreachable.
   private Remedy unreachableRemedy(String name) {
-    if (context.clocks().get().skewedNodes().containsKey(name)) {
+    if (clocks.skewedNodes().containsKey(name)) {
       return Remedy.afterColon("correct that node's clock");
     }
     long silent =

@@ -3,6 +3,7 @@ package io.swarmdns.admin.node;
 import io.grpc.Status;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.CallExecutor;
+import io.swarmdns.admin.rpc.IssuerStore;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemList;
@@ -37,13 +38,19 @@ public final class StatusHandler {
   private @Nullable SwarmStatus last;
   private long lastNanos;
 
-  public StatusHandler(AdminContext context, GroupHandlerRegistry groups) {
+  public StatusHandler(
+      AdminContext context,
+      GroupHandlerRegistry groups,
+      StatusSources sources,
+      IssuerStore issuer) {
     this.context = context;
     report =
         new StatusReport(
             context,
             context.nodes(),
             groups,
+            sources,
+            new StatusWarnings(context, sources.clocks(), new IssuerHandler(context, issuer)),
             new ProblemList(),
             context.clock().monotonic().millis());
   }

@@ -34,13 +34,15 @@ record StatusReport(
     AdminContext context,
     NodeTable nodes,
     GroupHandlerRegistry groupHandlers,
+    StatusSources sources,
+    StatusWarnings collector,
     ProblemList problemList,
     long startedMillis) {
 
   SwarmStatus build() {
     var quorums = GroupQuorum.all(context.clusterSettings(), nodes::holder);
     var facts = withoutWarnings(quorums);
-    var warnings = StatusWarnings.of(context, facts, quorums);
+    var warnings = collector.of(facts, quorums);
     var status = facts.toBuilder();
     for (var warning : warnings) {
       status.addWarnings(ProblemMessages.toSentence(warning));
@@ -55,7 +57,7 @@ record StatusReport(
   List<Problem> problems() {
     var quorums = GroupQuorum.all(context.clusterSettings(), nodes::holder);
     var facts = withoutWarnings(quorums);
-    return problemList.update(StatusWarnings.of(context, facts, quorums), facts.getTimeMillis());
+    return problemList.update(collector.of(facts, quorums), facts.getTimeMillis());
   }
 
   private SwarmStatus withoutWarnings(List<GroupQuorum> quorums) {
@@ -107,8 +109,8 @@ record StatusReport(
             .distinct()
             .sorted()
             .toList());
-    context.pheromones().get().forEach(pheromone -> status.addTrails(pheromone(pheromone)));
-    for (var job : context.jobs().get()) {
+    sources.pheromones().get().forEach(pheromone -> status.addTrails(pheromone(pheromone)));
+    for (var job : sources.jobs().get()) {
       var info =
           status
               .addJobsBuilder()

@@ -11,25 +11,25 @@ import io.swarmdns.authority.guard.GuardWarnings;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.settings.ZoneReservations;
+import io.swarmdns.peer.identity.ClockSkew;
 import io.swarmdns.proto.NodeStatus;
 import io.swarmdns.proto.SwarmStatus;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Collects the warnings of `swarmctl status`, most urgent first.
-final class StatusWarnings {
+record StatusWarnings(AdminContext context, Supplier<ClockSkew> clocks, IssuerHandler issuer) {
   private static final int COUNT_MAX = 100;
 
-  private StatusWarnings() {}
-
   /// @param status the report so far, without warnings
-  static List<Problem> of(AdminContext context, SwarmStatus status, List<GroupQuorum> quorums) {
+  List<Problem> of(SwarmStatus status, List<GroupQuorum> quorums) {
     var settings = context.clusterSettings();
     var now = context.clock().instant();
     boolean isStandalone = context.nodes().isStandalone(context.node());
-    var members = new MemberWarnings(context, status);
+    var members = new MemberWarnings(context, status, clocks.get());
     var warnings = new ArrayList<Problem>();
 
     members.ofClocks().ifPresent(warnings::add);
@@ -47,7 +47,7 @@ final class StatusWarnings {
     MemberWarnings.ofGeoDatabases(status).ifPresent(warnings::add);
     // A standalone node presents no certificates, and `swarmdnsd init` renews its issuer.
     if (!isStandalone) {
-      warnings.addAll(new CertificateWarnings(context, now).all());
+      warnings.addAll(new CertificateWarnings(context, issuer, now).all());
     }
     CertificateSetting.warning(settings, now).ifPresent(warnings::add);
     warnings.addAll(BackupWarnings.of(settings, isStandalone, now));

@@ -1,12 +1,8 @@
 package io.swarmdns.admin.rpc;
 
 import io.grpc.Channel;
-import io.swarmdns.authority.dnssec.DnskeyCheck;
 import io.swarmdns.authority.dnssec.ParentZones;
 import io.swarmdns.authority.dnssec.ZoneKeyGenerator;
-import io.swarmdns.authority.health.HealthView;
-import io.swarmdns.authority.jobs.JobScheduler;
-import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.notify.NotifyService;
 import io.swarmdns.authority.settings.GrantNumbers;
@@ -16,26 +12,16 @@ import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZoneLocator;
-import io.swarmdns.authority.xfrin.ZoneComparer;
-import io.swarmdns.cluster.backup.vault.ReachableVaults;
 import io.swarmdns.cluster.stats.StatisticsPeers;
-import io.swarmdns.peer.identity.ClockSkew;
-import io.swarmdns.peer.identity.ClusterCa;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.raft.log.ReplicatedLog;
-import io.swarmdns.routing.relay.PeerPheromone;
 import io.swarmdns.system.NodeClock;
 import io.swarmdns.system.SharedTimer;
 import io.swarmdns.system.Sleeper;
-import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.steer.AddressGuard;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneStore;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -43,35 +29,21 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.IntFunction;
-import java.util.function.Supplier;
 
-/// The components of a node that the admin service depends on.
+/// The components of a node that many admin handlers share.
 ///
 /// @param node this node's name
 /// @param rootCertificate the root certificate of the cluster's CA
 /// @param rootGroup placement group 0, which every node holds
 /// @param groups the placement groups that this node holds, by number, including group 0
-/// @param leaders clients that submit edits to the leader of any placement group
 /// @param holderChannels channels to the control ports of the other live nodes that hold a group
 /// @param holdersInTurn the same channels in the order of the router, for calls that need only one
 ///   holder
 /// @param gossip the last known state of a node; empty if no gossip from that node has arrived
 ///   since this node started
-/// @param pheromones the routing statistics for each peer that queries can be relayed to
-/// @param authority issues certificates; empty if this node has no issuing key
-/// @param issuerStore stores the issuing certificate and its key
 /// @param zoneKeys generates DNSSEC keys
-/// @param nameServers checks which DNSSEC keys a zone's name servers serve
 /// @param parents looks up the DS records and delegations in parent zones
-/// @param comparer compares zones with other servers
-/// @param clocks the latest measurement of the clock skew between nodes
-/// @param loader parses zone files into zone versions
-/// @param dataDirectory the node's data directory; uploaded zone files are spooled in a
-///   subdirectory
-/// @param vaults the backup vaults on this node and on reachable nodes; each instance is for one
-///   operation
 /// @param secondaries sends NOTIFY to secondary servers when zones change
-/// @param health the verdicts of health checks
 /// @param checkGuard decides which addresses this node's health checks may connect to
 /// @param served the zones from which this node answers queries
 /// @param workers runs blocking work; concurrency is limited before work is submitted
@@ -81,25 +53,13 @@ public record AdminContext(
     X509Certificate rootCertificate,
     GroupContext rootGroup,
     IntFunction<Optional<GroupContext>> groups,
-    IntFunction<LeaderClient> leaders,
     IntFunction<List<Channel>> holderChannels,
     IntFunction<List<Channel>> holdersInTurn,
     Function<String, Optional<GossipNodeState>> gossip,
-    Supplier<List<PeerPheromone>> pheromones,
-    Supplier<Optional<ClusterCa>> authority,
-    IssuerStore issuerStore,
     ZoneKeyGenerator zoneKeys,
-    DnskeyCheck nameServers,
     ParentZones parents,
-    Supplier<ZoneComparer> comparer,
-    Supplier<ClockSkew> clocks,
     LocalNodeInfo nodeInfo,
-    ZoneTextLoader loader,
-    Path dataDirectory,
-    Supplier<ReachableVaults> vaults,
     NotifyService secondaries,
-    Supplier<List<JobScheduler.JobStatus>> jobs,
-    HealthView health,
     SteeringState steering,
     AddressGuard checkGuard,
     ServedZones served,
@@ -187,18 +147,5 @@ public record AdminContext(
               return change.map(it -> GrantNumbers.recording(now, it));
             });
     return Done.getDefaultInstance();
-  }
-
-  /// Stores the issuing certificate and the issuing key of this node.
-  public interface IssuerStore {
-    /// Returns the issuing certificate that signed this node's own certificate.
-    X509Certificate ownIssuer();
-
-    /// Returns whether this node stores issuing keys, even if it lacks the current one.
-    boolean hasKeys();
-
-    /// Stores a new issuing key. The node activates the key when its certificate has been
-    /// committed.
-    void addPending(PrivateKey key) throws IOException, GeneralSecurityException;
   }
 }

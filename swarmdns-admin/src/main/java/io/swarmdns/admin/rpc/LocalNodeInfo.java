@@ -3,6 +3,7 @@ package io.swarmdns.admin.rpc;
 import io.swarmdns.cluster.stats.NodeStatistics;
 import io.swarmdns.peer.enrolment.BootstrapPlan;
 import io.swarmdns.proto.SignerKeys;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -21,6 +22,7 @@ public record LocalNodeInfo(
     Supplier<Map<String, Boolean>> trustByService,
     LongSupplier queries,
     Supplier<Optional<SignerKeys>> backupSigner,
+    Path dataDirectory,
     LongSupplier diskReserveBytes,
     Optional<BootstrapPlan> bootstrap,
     NodeStatistics statistics) {}

@@ -1,6 +1,7 @@
 package io.swarmdns.admin.rpc;
 
 import io.swarmdns.authority.alias.AliasJob;
+import io.swarmdns.authority.health.HealthView;
 import io.swarmdns.cluster.health.KnownPlan;
 import io.swarmdns.cluster.health.NodeDrains;
 import io.swarmdns.cluster.health.PoolReport;
@@ -10,8 +11,10 @@ import java.util.function.Supplier;
 
 /// This node's knowledge about steered names and ALIAS records.
 ///
+/// @param health the verdicts of health checks
 /// @param aliases supplies empty if the node runs no jobs
 public record SteeringState(
+    HealthView health,
     NodeDrains drains,
     Supplier<List<KnownPlan>> plans,
     Supplier<PoolReport> pools,

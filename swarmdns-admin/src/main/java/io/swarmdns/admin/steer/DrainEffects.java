@@ -55,7 +55,7 @@ final class DrainEffects {
     return target.state() == Target.State.UP
         || pool.checkOf(target)
             .filter(check ->
-                verdicts.computeIfAbsent(check, it -> context.health().verdict(it.id()))
+                verdicts.computeIfAbsent(check, it -> context.steering().health().verdict(it.id()))
                     == Verdict.DOWN)
             .isEmpty();
   }

@@ -209,7 +209,7 @@ public record ExplainHandler(AdminContext context) {
   private String causes(ZoneVersion zone, Pool pool, Target target) {
     var failure =
         pool.checkOf(target)
-            .flatMap(check -> context.health().status(check.id()))
+            .flatMap(check -> context.steering().health().status(check.id()))
             .filter(status -> status.verdict() != Verdict.UP && !status.error().isEmpty())
             .map(status -> "the check has not passed " + status.sinceAndError());
     var drains =

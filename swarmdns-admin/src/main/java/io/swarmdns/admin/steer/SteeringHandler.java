@@ -86,7 +86,7 @@ public record SteeringHandler(AdminContext context, SteeringUsesHandler uses) {
   }
 
   private PoolInfo info(SteeringSettings now, Setting setting) {
-    return new PoolStatus(context.health(), now.pool(setting))
+    return new PoolStatus(context.steering().health(), now.pool(setting))
         .info(setting.getSteering(), context.steering().drains().all());
   }
 

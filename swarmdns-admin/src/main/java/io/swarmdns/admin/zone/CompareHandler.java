@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// Handles the admin call that compares a zone with another server. The comparison runs on a node,
 /// because that server usually allows transfers only to the nodes and with one of the cluster's
@@ -36,6 +37,7 @@ import java.util.function.Function;
 public record CompareHandler(
     AdminContext context,
     GroupHandlerRegistry groups,
+    Supplier<ZoneComparer> comparer,
     Function<FollowPrimariesRequest, PrimarySource.Builder> sources) {
   public void compare(Actor actor, CompareZoneRequest request, ResponseStream<PlanPiece> responses)
       throws InterruptedException {
@@ -43,7 +45,7 @@ public record CompareHandler(
     var server = server(actor, id, request);
     var group = groups.current().group();
     group.catchUp();
-    var comparison = new Comparison(context.comparer().get(), group, server, request, responses);
+    var comparison = new Comparison(comparer.get(), group, server, request, responses);
     try {
       if (request.hasSource()) {
         actor.require(Level.OWNER);

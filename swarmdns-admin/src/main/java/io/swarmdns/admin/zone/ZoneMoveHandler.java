@@ -6,6 +6,7 @@ import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.RemoteGroupClient;
+import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZoneMove;
 import io.swarmdns.authority.submit.ZoneMove.Coverage;
@@ -15,6 +16,7 @@ import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /// Moves zones between placement groups.
@@ -23,14 +25,15 @@ public final class ZoneMoveHandler {
   private final RemoteGroupClient remoteGroups;
   private final ZoneMove moves;
 
-  public ZoneMoveHandler(AdminContext context, GroupHandlerRegistry groupHandlers) {
+  public ZoneMoveHandler(
+      AdminContext context, GroupHandlerRegistry groupHandlers, IntFunction<LeaderClient> leaders) {
     this.groupHandlers = groupHandlers;
     remoteGroups = context.remoteGroups();
     var moveContext =
         new ZoneMove.MoveContext(
             context.rootGroup(),
             context.groups(),
-            context.leaders(),
+            leaders,
             this::coverage,
             context.sleeper(),
             context.random());

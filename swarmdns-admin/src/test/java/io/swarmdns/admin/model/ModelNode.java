@@ -140,7 +140,8 @@ final class ModelNode implements HealthView, AutoCloseable {
   private void connect(int number, TestGroup group, ClusterSigner signer) {
     group.store.signBy(signer);
     group.state.setTextSigner(text -> signer.sign(text, group.store, node.workers));
-    group.state.setUploadDirectory(node.context.dataDirectory().resolve("uploads-" + number));
+    group.state.setUploadDirectory(
+        node.context.nodeInfo().dataDirectory().resolve("uploads-" + number));
     group.state.setHeldGroups(
         other -> Optional.ofNullable(node.groups.get(other)).map(held -> held.state));
     group.state.setDeletedElsewhere(zone ->

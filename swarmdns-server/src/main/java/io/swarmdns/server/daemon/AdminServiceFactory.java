@@ -1,11 +1,13 @@
 package io.swarmdns.server.daemon;
 
 import io.swarmdns.admin.AdminService;
+import io.swarmdns.admin.HandlerComponents;
 import io.swarmdns.admin.acme.CertificateJob;
 import io.swarmdns.admin.node.ScaleDownJob;
+import io.swarmdns.admin.node.StatusSources;
 import io.swarmdns.admin.rpc.AdminContext;
-import io.swarmdns.admin.rpc.AdminContext.IssuerStore;
 import io.swarmdns.admin.rpc.GossipNodeState;
+import io.swarmdns.admin.rpc.IssuerStore;
 import io.swarmdns.admin.rpc.LocalNodeInfo;
 import io.swarmdns.admin.rpc.SteeringState;
 import io.swarmdns.authority.alias.AliasJob;
@@ -20,8 +22,8 @@ import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.cluster.node.ControlServices;
 import io.swarmdns.cluster.stats.NodeStatistics;
 import io.swarmdns.cluster.stats.StatisticsService;
+import io.swarmdns.peer.identity.ClusterCa;
 import io.swarmdns.proto.SettingKey.Kind;
-import io.swarmdns.zone.check.ZoneTextLoader;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
@@ -35,6 +37,11 @@ final class AdminServiceFactory {
   private AdminServiceFactory() {}
 
   private record IssuerUpdater(ClusterContext context) implements IssuerStore {
+    @Override
+    public Optional<ClusterCa> authority() {
+      return context.authority().get();
+    }
+
     @Override
     public X509Certificate ownIssuer() {
       return context.trust().identity().chain().get(1);
@@ -71,7 +78,6 @@ final class AdminServiceFactory {
             trust.identity().root(),
             context.groups().apply(0).orElseThrow(),
             context.groups(),
-            context.leaders(),
             context.peers()::controlChannels,
             context.holders()::controlPorts,
             node ->
@@ -81,23 +87,16 @@ final class AdminServiceFactory {
                     .map(heard ->
                         new GossipNodeState(
                             heard.metadata(), heard.alive(), heard.lastAliveMillis())),
-            context.pheromones(),
-            context.authority(),
-            new IssuerUpdater(context),
             context.zoneKeys(),
-            others.dnskeyCheck(),
             others.parentZones(),
-            transfers.refresh()::comparer,
-            clocks::last,
             nodeInfo(local, context),
-            new ZoneTextLoader(context.store().hasher(), context.clock()),
-            context.files().dataDirectory(),
-            vaults::reachable,
             transfers.notifier(),
-            jobs.scheduler()::status,
-            pools.view(),
             new SteeringState(
-                pools.drains(), pools::plans, pools::report, () -> Optional.of(aliases)),
+                pools.view(),
+                pools.drains(),
+                pools::plans,
+                pools::report,
+                () -> Optional.of(aliases)),
             CheckRunners.guard(local.configuration(), () -> Optional.of(context)),
             local.zones().served(),
             context.workers(),
@@ -106,7 +105,15 @@ final class AdminServiceFactory {
             Thread::sleep,
             context.random());
     context.options().bootstrap().ifPresent(plan -> new ScaleDownJob(admin, plan).start());
-    var service = new AdminService(admin);
+    var components =
+        new HandlerComponents(
+            new StatusSources(context.pheromones(), jobs.scheduler()::status, clocks::last),
+            new IssuerUpdater(context),
+            vaults::reachable,
+            context.leaders(),
+            transfers.refresh()::comparer,
+            others.dnskeyCheck());
+    var service = new AdminService(admin, components);
     new CertificateJob(admin, service, CertificateJob.RESPONSE_TIMEOUT).start();
     return service;
   }
@@ -118,6 +125,7 @@ final class AdminServiceFactory {
         new ServedCertificates(options)::trustByService,
         local.queries()::count,
         () -> BackupSigners.of(context.trust().identity()).map(PointSigner::keys),
+        local.files().dataDirectory(),
         local::diskReserveBytes,
         local.configuration().bootstrap().plan(),
         local.statistics());

@@ -68,7 +68,9 @@ public final class ImportHandler {
     this.context = context;
     this.groupHandlers = groupHandlers;
     this.calls = calls;
-    spool = ImportFile.Spool.in(context.dataDirectory(), context.nodeInfo().diskReserveBytes());
+    spool =
+        ImportFile.Spool.in(
+            context.nodeInfo().dataDirectory(), context.nodeInfo().diskReserveBytes());
     ImportFile.deleteLeftovers(spool.directory());
   }
 

@@ -7,6 +7,7 @@ import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.submit.ZoneSource;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.zone.check.LoadedZone;
+import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.ExportComments;
@@ -25,7 +26,8 @@ public record UploadedZoneText(
     if (header.getOverlay()) {
       context.requireLevel(FeatureLevel.ONE_LIFE_CYCLE);
     }
-    var loaded = context.loader().load(text, zone, progress, serial);
+    var loader = new ZoneTextLoader(context.store().hasher(), context.clock());
+    var loaded = loader.load(text, zone, progress, serial);
     // A new overlay would reveal the records of its base.
     boolean createsOverlay =
         header.getOverlay()

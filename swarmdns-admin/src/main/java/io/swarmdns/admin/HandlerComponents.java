@@ -1,0 +1,26 @@
+package io.swarmdns.admin;
+
+import io.swarmdns.admin.node.StatusSources;
+import io.swarmdns.admin.rpc.IssuerStore;
+import io.swarmdns.authority.dnssec.DnskeyCheck;
+import io.swarmdns.authority.leader.LeaderClient;
+import io.swarmdns.authority.xfrin.ZoneComparer;
+import io.swarmdns.cluster.backup.vault.ReachableVaults;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+
+/// The components that only one or two handlers need. The [AdminService] passes each to its
+/// handlers, so that it stays out of the [AdminContext], which all handlers share.
+///
+/// @param vaults the backup vaults on this node and on reachable nodes; each instance is for one
+///   operation
+/// @param leaders clients that submit edits to the leader of any placement group
+/// @param comparer compares zones with other servers
+/// @param nameServers checks which DNSSEC keys a zone's name servers serve
+public record HandlerComponents(
+    StatusSources status,
+    IssuerStore issuer,
+    Supplier<ReachableVaults> vaults,
+    IntFunction<LeaderClient> leaders,
+    Supplier<ZoneComparer> comparer,
+    DnskeyCheck nameServers) {}
