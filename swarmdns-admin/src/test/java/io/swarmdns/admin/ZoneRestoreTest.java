@@ -84,7 +84,7 @@ class ZoneRestoreTest {
   }
 
   private ByteString save(String id, String as, Consumer<ZoneVersion> change) throws IOException {
-    var saved = new SavedZone(zone(id), ZoneId.parse(as)).build((_, _) -> false, NameHash.random());
+    var saved = new SavedZone(zone(id), ZoneId.parse(as)).build((_, _) -> false, new NameHash(101));
     try (var out = ByteString.newOutput()) {
       change.accept(saved);
       CanonicalZoneWriter.write(saved, out);

@@ -24,13 +24,13 @@ public final class Engines {
 
   public static Responder withoutZones() {
     assert LOOP_FAILURES.get() == 0 : "an event loop terminated unexpectedly in an earlier test";
-    ZoneStore store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
+    ZoneStore store = new ZoneStore(new NameHash(129), ZoneValidator.NONE);
     return new Responder(store, ResponderSettings.DEFAULT);
   }
 
   /// Returns an engine that relays the queries for `example.`, for tests of deferred answers.
   public static Responder withRemoteZones() {
-    ServedZones zones = new ServedZones(new ZoneStore(NameHash.random(), ZoneValidator.NONE));
+    ServedZones zones = new ServedZones(new ZoneStore(new NameHash(130), ZoneValidator.NONE));
     zones.placed(Map.of(DomainName.parse("example"), GROUP));
     return new Responder(zones, ResponderSettings.DEFAULT, new QueryCounters(), QueryTap.NONE);
   }

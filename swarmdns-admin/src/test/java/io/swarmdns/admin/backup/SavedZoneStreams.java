@@ -15,7 +15,7 @@ public final class SavedZoneStreams extends ServerCallStreamObserver<SavedZonePi
   private ByteString stream = ByteString.EMPTY;
 
   public SavedZoneStreams(ZoneId as, Settings now) {
-    sender = new SavedZoneSender(as, now, NameHash.random(), new ResponseStream<>(this));
+    sender = new SavedZoneSender(as, now, new NameHash(102), new ResponseStream<>(this));
   }
 
   public ByteString of(ZoneVersion zone, Settings saved) throws Exception {

@@ -44,7 +44,7 @@ class QueryGrantAgreementTest {
   private static final InetAddress OFFICE_LISTENER = InetAddress.ofLiteral("192.0.2.53");
   private static final InetAddress PUBLIC_LISTENER = InetAddress.ofLiteral("192.0.2.54");
 
-  private final long seed = System.nanoTime();
+  private final long seed = Long.getLong("tests.seed", 1);
   private final Random random = new Random(seed);
 
   @Test

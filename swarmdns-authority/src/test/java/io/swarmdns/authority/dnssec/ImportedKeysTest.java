@@ -75,7 +75,7 @@ class ImportedKeysTest {
 
   private long nowMillis = Instant.parse("2027-01-01T00:00:00Z").toEpochMilli();
   private final NodeClock clock = new AlwaysTrustedClock(() -> Instant.ofEpochMilli(nowMillis));
-  private final NameHash hasher = NameHash.random();
+  private final NameHash hasher = new NameHash(103);
   private final SecureRandom random = new SeededSecureRandom(1);
   private final ZoneKeySealer sealer = new ZoneKeySealer(() -> Optional.of(new byte[32]), random);
   private final Setting seal = sealer.newSeal().orElseThrow();

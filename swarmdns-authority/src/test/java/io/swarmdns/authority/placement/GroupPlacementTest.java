@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Test;
 class GroupPlacementTest {
   private static final int GROUPS = 8;
 
-  private final ZoneStore store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
+  private final ZoneStore store = new ZoneStore(new NameHash(104), ZoneValidator.NONE);
   private final GroupState state = new GroupState(store, new ProposedVersions(store));
   private final Map<String, NodePlacement> places = new TreeMap<>();
   private final Set<String> dead = new HashSet<>();

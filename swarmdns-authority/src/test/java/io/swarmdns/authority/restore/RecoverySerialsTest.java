@@ -60,7 +60,7 @@ class RecoverySerialsTest {
   private static final String SIGNED =
       UNSIGNED + "@ 60 RRSIG SOA 13 1 60 20360101000000 20260101000000 1 @ AAAA\n";
 
-  private final ZoneStore store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
+  private final ZoneStore store = new ZoneStore(new NameHash(105), ZoneValidator.NONE);
   private final GroupState state = new GroupState(store, new ProposedVersions(store));
 
   @AfterEach

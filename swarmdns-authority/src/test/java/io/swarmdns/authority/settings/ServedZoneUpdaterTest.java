@@ -25,7 +25,7 @@ final class ServedZoneUpdaterTest {
   private static final ZoneId ZONE = ZoneId.parse("corp.test..office");
 
   private final ServedZones served =
-      new ServedZones(new ZoneStore(NameHash.random(), ZoneValidator.NONE));
+      new ServedZones(new ZoneStore(new NameHash(106), ZoneValidator.NONE));
 
   private static Setting view(String name, int position, String network) {
     var match = ViewMatch.newBuilder().setNetwork(network);

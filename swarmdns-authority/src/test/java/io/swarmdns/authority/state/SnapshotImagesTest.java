@@ -47,7 +47,7 @@ final class SnapshotImagesTest {
   private static final SnapshotHeader HEADER =
       SnapshotHeader.newBuilder().setFormat(FeatureLevel.CURRENT).setTerm(1).setIndex(7).build();
 
-  private final NameHash hasher = NameHash.random();
+  private final NameHash hasher = new NameHash(107);
   private final ZoneStore store = new ZoneStore(hasher, ZoneValidator.NONE);
   private final ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
   @TempDir Path directory;
@@ -124,7 +124,7 @@ final class SnapshotImagesTest {
   @Test
   void theCacheGivesExactlyTheZoneOfItsSnapshot() throws IOException {
     assertTrue(restoresFromCache(hasher));
-    assertFalse(restoresFromCache(NameHash.random()));
+    assertFalse(restoresFromCache(new NameHash(108)));
     var images = new SnapshotImages(directory, hasher);
     var stamp = VersionStamp.of(Objects.requireNonNull(store.current().get(ZONE)).current());
     assertEquals(

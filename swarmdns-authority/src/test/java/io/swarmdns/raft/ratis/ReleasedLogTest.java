@@ -48,7 +48,7 @@ class ReleasedLogTest {
   @SuppressWarnings("NullAway.Init") // JUnit sets it
   Path directory;
 
-  private final ZoneStore store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
+  private final ZoneStore store = new ZoneStore(new NameHash(109), ZoneValidator.NONE);
   private final GroupState state = new GroupState(store, new ProposedVersions(store));
 
   /// Copies the released files to a temporary directory, because a node writes to its log.

@@ -83,7 +83,7 @@ class QueryMixTest {
 
   private ZoneStore store() throws IOException, InterruptedException {
     Path file = ZONE.file(directory, SigningMode.UNSIGNED);
-    var store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
+    var store = new ZoneStore(new NameHash(110), ZoneValidator.NONE);
     var reader = new ZoneFileReader(directory);
     var loader = new ZoneFileLoader(reader, store.hasher(), InstantSource.system());
     var loaded = loader.load(file, DomainName.parse(ZONE.origin()), _ -> {});

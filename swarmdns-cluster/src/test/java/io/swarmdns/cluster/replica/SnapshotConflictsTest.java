@@ -26,7 +26,7 @@ class SnapshotConflictsTest {
 
   /// Returns a state with one entry for each given leadership ID.
   private static GroupState state(int... leaderships) {
-    var store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
+    var store = new ZoneStore(new NameHash(119), ZoneValidator.NONE);
     var state = new GroupState(store, new ProposedVersions(store));
     for (int i = 0; i < leaderships.length; i++) {
       state.apply(

@@ -70,7 +70,7 @@ class NodeStatisticsTest {
   }
 
   private void start(int hosts) {
-    var store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
+    var store = new ZoneStore(new NameHash(120), ZoneValidator.NONE);
     var served = new ServedZones(store);
     statistics =
         new NodeStatistics(

@@ -434,7 +434,7 @@ class MetricsTest {
   }
 
   private static MetricSource statistics() {
-    var served = new ServedZones(new ZoneStore(NameHash.random(), ZoneValidator.NONE));
+    var served = new ServedZones(new ZoneStore(new NameHash(121), ZoneValidator.NONE));
     var zone = ZoneId.ofOrigin("example.org");
     served.placeZones(Map.of(zone, 1));
     var statistics =

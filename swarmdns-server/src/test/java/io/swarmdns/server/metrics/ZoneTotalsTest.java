@@ -16,7 +16,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ZoneTotalsTest {
-  private final NameHash hasher = NameHash.random();
+  private final NameHash hasher = new NameHash(122);
   private final ZoneStore store = new ZoneStore(hasher, ZoneValidator.NONE);
   private final ZoneTotals totals = new ZoneTotals(new ServedZones(store), () -> 3);
 

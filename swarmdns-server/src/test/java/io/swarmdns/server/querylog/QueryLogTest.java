@@ -146,7 +146,7 @@ class QueryLogTest {
   @Test
   void aRelayedQueryIsLoggedAsRelayed() throws IOException {
     log.apply(settings(List.of(), List.of()));
-    var zones = new ServedZones(new ZoneStore(NameHash.random(), ZoneValidator.NONE));
+    var zones = new ServedZones(new ZoneStore(new NameHash(123), ZoneValidator.NONE));
     zones.placed(Map.of(DomainName.parse("test"), 1));
     var batch = batch(CLIENT_1, "a.test");
     batch.offer(1);

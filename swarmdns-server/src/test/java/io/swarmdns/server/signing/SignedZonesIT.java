@@ -55,7 +55,7 @@ final class SignedZonesIT {
 
   @TempDir private Path directory;
   private final KeyPool keys = new KeyPool();
-  private final NameHash hasher = NameHash.random();
+  private final NameHash hasher = new NameHash(124);
   private final Queue<String> failures = new ConcurrentLinkedQueue<>();
 
   /// The number of zones that each tool has checked, and the number of answers that each resolver

@@ -35,7 +35,7 @@ class StatusServerTest {
   private final HttpClient client = HttpClient.newHttpClient();
   private volatile NodeStatus status = new NodeStatus(NodeState.INITIALIZE, 0, 0, List.of());
   private final TopQueries topQueries =
-      new TopQueries(new ServedZones(new ZoneStore(NameHash.random(), ZoneValidator.NONE)));
+      new TopQueries(new ServedZones(new ZoneStore(new NameHash(125), ZoneValidator.NONE)));
   private StatusServer server;
 
   @BeforeEach

@@ -28,7 +28,7 @@ class PlaceholderMonitorTest {
           new EditOperation.AddRecords(
               ZONE, RrType.NS, 60, List.of(DomainName.parse("ns.test.").wire())));
 
-  private final NameHash hasher = NameHash.random();
+  private final NameHash hasher = new NameHash(126);
   private final ZoneStore store = new ZoneStore(hasher, ZoneValidator.NONE);
   private final PlaceholderMonitor monitor = new PlaceholderMonitor(new ServedZones(store));
 

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 public class SignatureMonitorTest {
   private static final Instant NOW = Instant.parse("2027-01-01T00:00:00Z");
 
-  private final NameHash hasher = NameHash.random();
+  private final NameHash hasher = new NameHash(127);
   private final ZoneStore store = new ZoneStore(hasher, ZoneValidator.NONE);
   private final ServedZones served = new ServedZones(store);
   private final SignatureMonitor monitor = new SignatureMonitor(served);

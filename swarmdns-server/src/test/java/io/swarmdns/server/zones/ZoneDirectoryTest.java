@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ZoneDirectoryTest {
   @TempDir private Path directory;
-  private final NameHash hasher = NameHash.random();
+  private final NameHash hasher = new NameHash(128);
   private ZoneStore store = new ZoneStore(hasher, new ZoneChecks(hasher));
   private @Nullable ZoneDirectory zones;
 

@@ -231,7 +231,7 @@ class NativeUdpListenerTest extends UdpContract {
   @Test
   void socketQueueTimeAndDropsAreCounted() throws Exception {
     var stalled = new Semaphore(0);
-    var zones = new ServedZones(new ZoneStore(NameHash.random(), ZoneValidator.NONE));
+    var zones = new ServedZones(new ZoneStore(new NameHash(131), ZoneValidator.NONE));
     Supplier<Responder> engines =
         () ->
             new Responder(

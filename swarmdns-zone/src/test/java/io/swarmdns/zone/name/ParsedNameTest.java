@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 final class ParsedNameTest {
   @Test
   void aSuffixOfAnyLengthIsComparedInEveryByte() {
-    var name = new ParsedName(NameHash.random());
+    var name = new ParsedName(new NameHash(132));
     for (int length = 1; length <= DomainName.LABEL_MAX; length++) {
       byte[] wire =
           ("\3www" + (char) length + "a".repeat(length) + "\0").getBytes(StandardCharsets.US_ASCII);

@@ -61,7 +61,7 @@ public final class JournalledGroup implements AutoCloseable {
   private static final int TTL_SECONDS = 60;
 
   private final int number;
-  private final NameHash hasher = NameHash.random();
+  private final NameHash hasher = new NameHash(111);
 
   private final ZoneStore store = new ZoneStore(hasher, ZoneValidator.NONE);
   private final GroupState state = new GroupState(store, new ProposedVersions(store));

@@ -121,7 +121,7 @@ class ClusterRestoreTest {
   }
 
   private Map<String, Zone> restore(long untilMillis) throws IOException {
-    var store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
+    var store = new ZoneStore(new NameHash(112), ZoneValidator.NONE);
     var state = new GroupState(store, new ProposedVersions(store));
     state.restore(new ByteArrayInputStream(snapshot(untilMillis)), 1, 1);
     assertEquals(1, state.settings().all(Kind.TSIG_KEY).size());
@@ -205,7 +205,7 @@ class ClusterRestoreTest {
   /// string has one character per zone: `+` if the zone is served, `?` if the zone is not yet
   /// restored, and `-` if the zone is unknown.
   private static List<String> statesDuringRestore(byte[] snapshot) {
-    var store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
+    var store = new ZoneStore(new NameHash(113), ZoneValidator.NONE);
     var state = new GroupState(store, new ProposedVersions(store));
     var served = new ServedZones(store);
     var seen = new ArrayList<String>();
@@ -261,7 +261,7 @@ class ClusterRestoreTest {
             .setOfferedCatalog(OfferedCatalog.getDefaultInstance())
             .build());
     applySampleEdits();
-    var store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
+    var store = new ZoneStore(new NameHash(114), ZoneValidator.NONE);
     var state = new GroupState(store, new ProposedVersions(store));
     var served = new ServedZones(store);
     var restricted = new HashSet<Set<ZoneId>>();
@@ -339,7 +339,7 @@ class ClusterRestoreTest {
   private static List<Setting> restoredKeys(ClusterRestore backup) throws IOException {
     var bytes = new ByteArrayOutputStream();
     backup.writeTo(bytes);
-    var store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
+    var store = new ZoneStore(new NameHash(115), ZoneValidator.NONE);
     var state = new GroupState(store, new ProposedVersions(store));
     state.restore(new ByteArrayInputStream(bytes.toByteArray()), 1, 1);
     return state.settings().all(Kind.TSIG_KEY);
@@ -542,7 +542,7 @@ class ClusterRestoreTest {
   /// Returns the name and last serial of each deleted zone after a restore, most recently deleted
   /// first.
   private List<String> deleted(long untilMillis) throws IOException {
-    var store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
+    var store = new ZoneStore(new NameHash(116), ZoneValidator.NONE);
     var state = new GroupState(store, new ProposedVersions(store));
     state.restore(new ByteArrayInputStream(snapshot(untilMillis)), 1, 1);
     var deleted = new ArrayList<String>();

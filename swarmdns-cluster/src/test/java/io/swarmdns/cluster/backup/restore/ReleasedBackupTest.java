@@ -62,7 +62,7 @@ class ReleasedBackupTest {
       assertEquals(List.of(ZoneId.ofOrigin("signed.test.")), backup.signedZones());
     }
     assertEquals(List.of(), refused);
-    var store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
+    var store = new ZoneStore(new NameHash(117), ZoneValidator.NONE);
     var state = new GroupState(store, new ProposedVersions(store));
     state.restore(new ByteArrayInputStream(snapshot.toByteArray()), 1, 1);
     var records = new TreeMap<String, Integer>();

@@ -60,7 +60,7 @@ class RestoredSerialsTest {
   @Test
   void aSecondaryZoneKeepsItsSerialUnlessTheClusterAssignsIt(@TempDir Path directory)
       throws IOException {
-    var store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
+    var store = new ZoneStore(new NameHash(118), ZoneValidator.NONE);
     var state = new GroupState(store, new ProposedVersions(store));
     try (var group = new JournalledGroup(0)) {
       group.create("own.", SERIAL);
