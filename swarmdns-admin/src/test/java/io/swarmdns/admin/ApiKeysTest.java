@@ -16,10 +16,12 @@ import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.ApiKey;
 import io.swarmdns.proto.NewApiKey;
 import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.testkit.time.AlwaysTrustedClock;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -73,6 +75,11 @@ class ApiKeysTest {
       var cells = row.split(" \\| ", -1);
       assertRejected(Status.Code.INVALID_ARGUMENT, cells[1], "name: 'k' " + cells[0]);
     }
+    long tomorrow = node.context.clock().millis() + Duration.ofDays(1).toMillis();
+    assertRejected(
+        Status.Code.INVALID_ARGUMENT,
+        "can manage the cluster",
+        "name: 'Lee' purpose: LINK level: OWNER manage_cluster: true expires_millis: " + tomorrow);
     assertTrue(exists(create("name: 'k' level: EDITOR zones: 'a.test' include_private: true")));
   }
 
@@ -115,6 +122,23 @@ class ApiKeysTest {
 
     assertFalse(exists(session));
     assertTrue(exists(program));
+  }
+
+  @Test
+  void noSessionIsDeletedWhileTheClockIsInDoubt() throws Exception {
+    var session = keys.signIn("kim", Level.READER);
+    node.clockAheadMillis.set(Duration.ofHours(13).toMillis());
+    var clock =
+        new AlwaysTrustedClock(node.context.clock()) {
+          @Override
+          public OptionalLong checkedMillis() {
+            return OptionalLong.empty();
+          }
+        };
+
+    new ApiKeys(node.context.settings(), node.context.random(), clock).signIn("lee", Level.READER);
+
+    assertTrue(exists(session));
   }
 
   @Test

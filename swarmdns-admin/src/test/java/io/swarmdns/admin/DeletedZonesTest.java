@@ -11,6 +11,7 @@ import static io.swarmdns.admin.AdminRequests.placed;
 import static io.swarmdns.admin.AdminRequests.remove;
 import static io.swarmdns.admin.AdminRequests.setAddress;
 import static io.swarmdns.admin.AdminRequests.zone;
+import static io.swarmdns.testkit.time.AlwaysTrustedClock.trustedAt;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -20,7 +21,9 @@ import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.RetentionTime;
 import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.submit.DeletedZoneExpiry;
 import io.swarmdns.authority.submit.TransferSubmitter;
 import io.swarmdns.authority.submit.ZoneNameRegistry;
 import io.swarmdns.proto.AdminPolicy;
@@ -41,6 +44,7 @@ import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.TextSource;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -125,6 +129,26 @@ class DeletedZonesTest {
     assertFalse(
         exportText(n1, NAME).contains("192.0.2.9"),
         "a change from before the deletion is rolled back");
+  }
+
+  @Test
+  void aDeletedZoneExpiresAfterThirtyDays() throws Exception {
+    setLevel(FeatureLevel.CURRENT);
+    long startMillis = n1.context.clock().millis();
+    createEditAndDelete(0);
+
+    expireZones(startMillis, Duration.ofDays(29));
+    assertEquals(1, deleted().size());
+    expireZones(startMillis, Duration.ofDays(31));
+    assertEquals(List.of(), deleted());
+  }
+
+  private void expireZones(long startMillis, Duration later) throws InterruptedException {
+    long nowMillis = startMillis + later.toMillis();
+    var expiry =
+        new DeletedZoneExpiry(RetentionTime.start(nowMillis, nowMillis), trustedAt(nowMillis));
+    var removal = DeletedZoneExpiry.removal(expiry.zones(n1.state));
+    n1.context.settings().change("test", _ -> Optional.of(removal));
   }
 
   @Test

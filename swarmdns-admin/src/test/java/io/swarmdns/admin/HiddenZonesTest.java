@@ -226,6 +226,7 @@ class HiddenZonesTest {
   }
 
   @Test
+  @Tag("no-mutants")
   void noOperationRevealsTheNameOrTheDataOfAHiddenZone() throws Exception {
     var key = ApiKey.newBuilder().setName("scoped").setLevel(Level.EDITOR).addZones(PUBLIC);
     var _ = node.admin().createApiKey(key.build());

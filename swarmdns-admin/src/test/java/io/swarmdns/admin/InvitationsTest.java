@@ -9,6 +9,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.ApiKeys;
 import io.swarmdns.admin.rpc.HistoryAccess;
 import io.swarmdns.admin.rpc.SettingsChanges;
@@ -123,6 +124,22 @@ class InvitationsTest {
 
     assertTrue(keys.isExpiredOrRevoked(link));
     assertTrue(keys.isExpiredOrRevoked(session));
+  }
+
+  @Test
+  void revokingAnAdministratorEndsTheirSignInLink() throws Exception {
+    var actor = new Actor("alice", Level.OWNER, ZoneScope.ALL, "");
+    var caller = Context.current().withValue(Caller.KEY, node.caller);
+    var url = caller.call(() -> keys.createLink(actor, Optional.of("https://a.test"))).getUrl();
+    var link = keys.find(url.substring(url.lastIndexOf('/') + 1)).orElseThrow();
+    assertFalse(keys.isExpiredOrRevoked(link));
+
+    node.set(
+        SettingsChanges.setting(Kind.REVOCATION, ENROLMENT)
+            .setRevocation(Revocation.getDefaultInstance())
+            .build());
+
+    assertTrue(keys.isExpiredOrRevoked(link));
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.swarmdns.backup.care;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.protobuf.ByteString;
@@ -124,6 +125,29 @@ class VaultRepairTest {
     var wrong = new PointSigner(CLUSTER, new byte[] {8}).keys();
     assertThrows(IOException.class, () -> Scrub.run(first, wrong, Pace.NONE));
     assertCanBeRestored(first, 1);
+  }
+
+  @Test
+  void theTimeOfAScrubIsRecordedOnlyIfItHasVerifiedAnObject() throws Exception {
+    assertEquals(0, Scrub.run(first, signer.keys(), Pace.NONE).objects());
+    assertEquals(Instant.EPOCH, Scrub.last(first));
+
+    save(first, NOW, 10, signer);
+    var _ = Scrub.run(first, signer.keys(), Pace.NONE);
+    assertNotEquals(Instant.EPOCH, Scrub.last(first));
+  }
+
+  @Test
+  void damagedDataIsQuarantinedBeforeAnySignedObjectHasArrived() throws Exception {
+    save(first, NOW, 10, signer);
+    var data = first.list("objects/").getFirst();
+    for (var name : first.list("")) {
+      if (!name.equals(data)) {
+        first.putAside(name);
+      }
+    }
+    flip(first, data);
+    assertEquals(List.of(data), Scrub.run(first, signer.keys(), Pace.NONE).damaged());
   }
 
   @Test

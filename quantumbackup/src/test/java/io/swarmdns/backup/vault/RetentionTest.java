@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.backup.vault.ObjectName.Span;
+import io.swarmdns.proto.HistoryPosition;
+import io.swarmdns.proto.Lineage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,6 +22,8 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RetentionTest {
   private static final long HOUR = 3600;
@@ -110,7 +114,7 @@ class RetentionTest {
 
   /// A simplified object format. A restore point consists of its log index and the names of the
   /// objects that it references, one per line. A journal segment contains the name of its key.
-  private static final class Lines implements Contents {
+  private static class Lines implements Contents {
     @Override
     public Point point(byte[] bytes) throws IOException {
       var lines = text(bytes).lines().toList();
@@ -221,6 +225,116 @@ class RetentionTest {
     assertTrue(vault.has(ObjectName.ofJournal(3, 1, 9, 12)));
     assertTrue(vault.has(ObjectName.ofJournal(3, 1, 12, 13)));
     assertTrue(vault.has(key));
+  }
+
+  @Test
+  void anExpiredPointTakesItsOwnObjectsWithItEvenIfTheyAreNew() throws IOException {
+    var vault = new DirectoryVault(directory);
+    var own = object(vault, "own", NOW);
+    var shared = object(vault, "shared", NOW);
+    var journal = ObjectName.ofJournal(0, 1, 7, 8);
+    put(vault, ObjectName.ofPoint(0, NOW - 400 * DAY), "7\n" + own + "\n" + shared);
+    put(vault, ObjectName.ofPoint(0, NOW), "9\n" + shared);
+    put(vault, journal, "");
+    age(journal, NOW);
+
+    apply(vault, NOW);
+
+    assertFalse(vault.has(own));
+    assertFalse(vault.has(journal));
+    assertTrue(vault.has(shared));
+  }
+
+  /// These objects may belong to a restore point that has not arrived yet.
+  @ParameterizedTest
+  @CsvSource({"24, true", "25, false"})
+  void aKeyOrAJournalWithoutAPointIsKeptForADay(int ageHours, boolean isKept) throws IOException {
+    var vault = new DirectoryVault(directory);
+    var journalKey = new ObjectName("keys/" + "0".repeat(32));
+    var key = new ObjectName("keys/" + "1".repeat(32));
+    var journal = ObjectName.ofJournal(0, 1, 3, 4);
+    put(vault, ObjectName.ofPoint(0, NOW), "9");
+    for (var name : List.of(key, journal)) {
+      put(vault, name, journalKey.text());
+      age(name, NOW - ageHours * HOUR);
+    }
+
+    apply(vault, NOW);
+
+    assertEquals(isKept, vault.has(key));
+    assertEquals(isKept, vault.has(journal));
+  }
+
+  @Test
+  void theJournalOfAGroupWithoutAnyPointIsKept() throws IOException {
+    var vault = new DirectoryVault(directory);
+    put(vault, ObjectName.ofJournal(0, 1, 3, 4), "");
+
+    assertEquals(0, apply(vault, NOW));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"29, true", "31, false"})
+  void aQuarantinedObjectIsKeptForThirtyDays(int ageDays, boolean isKept) throws IOException {
+    var vault = new DirectoryVault(directory);
+    var damaged = object(vault, "damaged", NOW);
+    vault.putAside(damaged);
+    long asideSeconds = vault.quarantine().modifiedSeconds(damaged);
+
+    apply(vault, asideSeconds + ageDays * DAY);
+
+    assertEquals(isKept, vault.quarantine().has(damaged));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, false", "2, true"})
+  void aPointWithAFutureDateAgesByTheRetentionTime(int hoursAhead, boolean expires)
+      throws IOException {
+    var vault = new DirectoryVault(directory);
+    var older = ObjectName.ofPoint(0, NOW);
+    put(vault, older, "7");
+    put(vault, ObjectName.ofPoint(0, NOW + 1), "9");
+
+    assertEquals(expires, expired(vault, NOW + 400 * DAY, NOW - hoursAhead * HOUR).contains(older));
+  }
+
+  /// Each restore point starts a separate history, whose span ID is the point's log index.
+  private static final class Forks extends Lines {
+    @Override
+    public Lineage lineage(ObjectName name, byte[] bytes) throws IOException {
+      long index = name.isPoint() ? point(bytes).index() : 0;
+      var last = name.isPoint() ? position(index, index, name.sequence()) : name.position();
+      return Lineage.newBuilder()
+          .addSpans(Lineage.Span.newBuilder().setFirstIndex(1).setLast(last))
+          .build();
+    }
+  }
+
+  private static HistoryPosition position(long span, long index, long seconds) {
+    return HistoryPosition.newBuilder()
+        .setSpan(span)
+        .setIndex(index)
+        .setTimeMillis(seconds * 1000)
+        .build();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"364, true", "365, false"})
+  void anAbandonedHistoryIsKeptForTheLongestPeriodAfterItsLastEntry(int ageDays, boolean isKept)
+      throws IOException {
+    var vault = new DirectoryVault(directory);
+    var current = ObjectName.ofPoint(0, NOW);
+    var abandoned = ObjectName.ofPoint(0, NOW - 400 * DAY);
+    var journal = ObjectName.ofJournal(0, 1, 30, position(30, 31, NOW - ageDays * DAY));
+    put(vault, current, "20");
+    put(vault, abandoned, "30");
+    put(vault, journal, "");
+
+    var _ = Retention.look(vault, KEEPING, new Forks(), NOW).apply();
+
+    assertTrue(vault.has(current));
+    assertEquals(isKept, vault.has(abandoned));
+    assertEquals(isKept, vault.has(journal));
   }
 
   private ObjectName object(DirectoryVault vault, String text, long seconds) throws IOException {

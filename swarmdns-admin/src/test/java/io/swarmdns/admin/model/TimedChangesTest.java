@@ -23,6 +23,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
@@ -150,6 +153,7 @@ class TimedChangesTest extends SettingsFilesFixture {
   }
 
   @Test
+  @Tag("no-mutants")
   void aZoneHasAtMostAThousandTimedChanges() throws Exception {
     var node = cluster.holder().node;
     for (int i = 0; i < 1_000; i++) {
@@ -355,6 +359,156 @@ class TimedChangesTest extends SettingsFilesFixture {
     timed("record set a.test app ALIAS www --lower-ttl 60 --at " + in(5));
     pass(1);
     assertEquals("60 10.0.0.5", answer("app.a.test.", Type.A));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "set a.test app ALIAS www --for 10m",
+        "delete a.test app ALIAS --for 10m",
+        "set a.test app ALIAS inner --ttl 60 --for 10m"
+      })
+  void aRestrictedAliasStaysRestrictedThroughAnOwnersTemporaryChange(String line) throws Exception {
+    createRestrictedAlias();
+    timed("record " + line);
+    cluster.settle("");
+    assertFalse(answer("app.a.test.", Type.A).contains("10.0.0.5"));
+    pass(11);
+    assertEquals(List.of(), changes());
+    assertOnlyTheRestrictionHidesTheAddress();
+  }
+
+  @Test
+  void aRestrictedAliasStaysRestrictedWhileItsTtlIsLowered() throws Exception {
+    createRestrictedAlias();
+    timed("record set a.test app ALIAS www --lower-ttl 60 --at " + in(5));
+    pass(1);
+    assertOnlyTheRestrictionHidesTheAddress();
+  }
+
+  /// Points an ALIAS record at an internal address, as an author who is limited to the zone.
+  private void createRestrictedAlias() throws Exception {
+    ctl(0, "record set a.test inner A 10.0.0.5 --ttl 600");
+    ctl(0, "api-key create deploy --level editor --zone a.test");
+    command.caller = new Caller.KeyHolder("deploy");
+    ctl(0, "record set a.test app ALIAS inner --ttl 600");
+    command.caller = new Caller.LocalOwner();
+    cluster.settle("");
+  }
+
+  private void assertOnlyTheRestrictionHidesTheAddress() throws Exception {
+    assertFalse(answer("app.a.test.", Type.A).contains("10.0.0.5"));
+    ctl(0, "record set a.test inner A 93.184.216.34 --ttl 600");
+    pass(1);
+    assertMentions(answer("app.a.test.", Type.A), "93.184.216.34");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', 55, true", "'', 65, false", "--for 20m, 15, true", "--for 20m, 25, false"})
+  void aLateSwitchRunsOnlyWithinAnHourAndBeforeItsEnd(String period, int lateMinutes, boolean runs)
+      throws Exception {
+    timed("record set a.test www A 192.0.2.9 --at " + in(5) + " " + period);
+    pass(5 + lateMinutes);
+    assertEquals(runs ? "3600 192.0.2.9" : "3600 192.0.2.1", www());
+    assertEquals(runs, ctl(0, "zone history a.test").contains("switches the records"));
+    if (!runs) {
+      assertStopped("could not make it");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # scheduled change                  | change by another writer   | stops | final records
+          set a.test www A 192.0.2.9          | set a.test www A 192.0.2.9 | false | 192.0.2.9
+          set a.test www A 192.0.2.9 --for 5m | set a.test www A 192.0.2.9 | true  | 192.0.2.9
+          set a.test www A 192.0.2.9 --for 5m | set a.test www A 192.0.2.8 | true  | 192.0.2.8
+          add a.test www A 192.0.2.9 --for 5m | add a.test www A 192.0.2.9 | true  | 192.0.2.1 192.0.2.2 192.0.2.9
+          add a.test www A 192.0.2.9 --for 5m | add a.test www A 192.0.2.8 | false | 192.0.2.1 192.0.2.2 192.0.2.8
+          """)
+  void aSwitchStopsIfItOrItsRevertWouldUndoAnotherChange(
+      String scheduled, String other, boolean stops, String records) throws Exception {
+    ctl(0, "record add a.test www A 192.0.2.2");
+    timed("record " + scheduled + " --at " + in(5));
+    ctl(0, "record " + other);
+    pass(6);
+    pass(6);
+    assertEquals(records, www().replace("3600 ", "").replace(",", ""));
+    assertEquals(stops, !changes().isEmpty());
+  }
+
+  @Test
+  void aRevertAcceptsRecordsThatAnotherWriterHasAlreadyRestored() throws Exception {
+    timed("record set a.test www A 192.0.2.9 --for 10m");
+    ctl(0, "record set a.test www A 192.0.2.1");
+    pass(11);
+    assertEquals(List.of(), changes());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "set a.test www A 192.0.2.8 --ttl 60,   3600 192.0.2.8, false",
+    "set a.test www A 192.0.2.9 --ttl 3600, 3600 192.0.2.9, false",
+    "set a.test www A 192.0.2.9 --ttl 300,  300 192.0.2.9,  true",
+    "delete a.test www A,                   '',             true"
+  })
+  void aLoweredTtlIsRestoredUnlessAnotherWriterHasReplacedIt(
+      String other, String expected, boolean stops) throws Exception {
+    timed("record set a.test www A 192.0.2.9 --lower-ttl 60 --at " + in(5));
+    pass(6);
+    ctl(0, "record " + other);
+    pass(60);
+    assertEquals(expected, www());
+    assertEquals(stops, !changes().isEmpty());
+  }
+
+  @Test
+  void aRevocationRemovesNeitherAReplacementNorAnotherWritersRecords() throws Exception {
+    ctl(0, "api-key create deploy --level editor --zone a.test");
+    command.caller = new Caller.KeyHolder("deploy");
+    Files.writeString(
+        home.resolve("batch"), "set www CNAME other.example. --replace\nset extra A 192.0.2.8");
+    timed("record batch a.test ~/batch --for 10m");
+    command.caller = new Caller.LocalOwner();
+    ctl(0, "record set a.test extra A 192.0.2.7 --ttl 60");
+    ctl(0, "api-key revoke deploy");
+    pass(11);
+    assertMentions(answer("www.a.test.", Type.CNAME), "other.example.");
+    assertEquals("60 192.0.2.7", answer("extra.a.test.", Type.A));
+  }
+
+  @Test
+  void aConflictKeepsTheAdditionsOfAnAuthorWhoIsNotRevoked() throws Exception {
+    Files.writeString(home.resolve("batch"), "set www A 192.0.2.9\nset extra A 192.0.2.8");
+    timed("record batch a.test ~/batch --for 10m");
+    ctl(0, "record set a.test www A 192.0.2.7");
+    pass(11);
+    assertStopped("changed in the meantime");
+    assertMentions(answer("extra.a.test.", Type.A), "192.0.2.8");
+  }
+
+  @Test
+  void aRevertOverridesALockIfTheChangeDid() throws Exception {
+    ctl(0, "zone set a.test --protect");
+    ctl(0, "record lock a.test www A");
+    timed("record set a.test www A 192.0.2.9 --override locked --for 10m");
+    pass(11);
+    assertEquals("3600 192.0.2.1", www());
+  }
+
+  @Test
+  void anUndeleteHoldsOnlyTheStepsThatAreOverdue() throws Exception {
+    timed("record set a.test www A 192.0.2.9 --for 10m");
+    timed("record add a.test @ TXT one --for 1h");
+    ctl(0, "zone delete a.test --yes");
+    pass(11);
+    ctl(0, "zone undelete a.test");
+    pass(60);
+    assertStopped("overdue");
+    assertEquals("3600 192.0.2.9", www());
+    assertEquals("3600 spf", answer("a.test.", Type.TXT));
   }
 
   @Test

@@ -479,6 +479,7 @@ class FrameFilterTest {
   }
 
   @Test
+  @Tag("no-mutants")
   void damagedFramesNeverThrow() {
     long seed = Long.getLong("tests.seed", 1);
     System.out.println("seed " + seed);

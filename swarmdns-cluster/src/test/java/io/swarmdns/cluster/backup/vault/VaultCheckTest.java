@@ -2,6 +2,8 @@ package io.swarmdns.cluster.backup.vault;
 
 import static io.swarmdns.testkit.junit.RaisedProblems.assertRaised;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
@@ -18,9 +20,11 @@ import io.swarmdns.testkit.peer.MemoryBucket;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -109,6 +113,92 @@ class VaultCheckTest {
       bucket.locks.put(name, Instant.now().plusSeconds(600));
       assertEquals(Optional.empty(), hourlyCheck(signer));
     }
+  }
+
+  @Test
+  void aDamagedKeyObjectIsFound() {
+    var keys = bucket.objects.keySet().stream().filter(name -> name.startsWith("keys/")).toList();
+    assertFalse(keys.isEmpty());
+    for (var name : keys) {
+      byte[] bytes = Objects.requireNonNull(bucket.objects.get(name));
+      bytes[bytes.length / 2] ^= 1;
+      assertIncomplete(signer, "needs the damaged object " + name);
+      bytes[bytes.length / 2] ^= 1;
+      assertEquals(Optional.empty(), hourlyCheck(signer));
+    }
+  }
+
+  private Optional<Problem> poll(ObjectName point, PointSigner trusted, int requests) {
+    check.poll(new VaultCheck.Expected(Map.of(0, point), trusted.keys(), requests));
+    minutes++;
+    return check.warning();
+  }
+
+  @Test
+  void anIntactBackupIsDownloadedOnceAnHour() {
+    assertEquals(Optional.empty(), hourlyCheck(signer));
+    bucket.downloads.clear();
+
+    assertEquals(Optional.empty(), poll(POINT, signer, 1));
+    assertEquals(List.of(), List.copyOf(bucket.downloads));
+
+    bucket.objects.remove(POINT.text());
+    assertIncomplete(signer, "is missing");
+  }
+
+  @Test
+  void aNewBackupIsCheckedAtOnce() {
+    assertEquals(Optional.empty(), hourlyCheck(signer));
+    assertRaised("vault-incomplete", poll(ObjectName.ofPoint(0, 2), signer, 0));
+  }
+
+  @Test
+  void aNewSignerIsCheckedAtOnce() {
+    assertEquals(Optional.empty(), hourlyCheck(signer));
+    assertRaised("vault-incomplete", poll(POINT, new PointSigner(CLUSTER, new byte[] {1}), 0));
+  }
+
+  @Test
+  void aRepairEndsTheProblemAtOnce() {
+    byte[] point = Objects.requireNonNull(bucket.objects.remove(POINT.text()));
+    assertIncomplete(signer, "is missing");
+    assertTrue(check.isIncomplete());
+
+    bucket.objects.put(POINT.text(), point);
+
+    assertEquals(Optional.empty(), poll(POINT, signer, 0));
+    assertFalse(check.isIncomplete());
+  }
+
+  @Test
+  void aFailedWriteStartsACheckAndTheBackupIsVerifiedAgainAfterTheOutage() {
+    assertEquals(Optional.empty(), hourlyCheck(signer));
+    bucket.mode = MemoryBucket.Mode.READ_ONLY;
+    assertEquals(Optional.empty(), poll(POINT, signer, 0), "no check is due");
+    assertFalse(check.isFailing());
+
+    assertThrows(IOException.class, () -> check.vault().put(ObjectName.ofPoint(0, 2), new byte[1]));
+    assertRaised("vault-unusable", poll(POINT, signer, 0));
+    assertTrue(check.isFailing());
+
+    bucket.mode = MemoryBucket.Mode.WORKING;
+    bucket.objects.remove(POINT.text());
+    assertRaised("vault-incomplete", poll(POINT, signer, 0));
+  }
+
+  @Test
+  void aDirectoryNeedsNoObjectLock(@TempDir Path directory) throws IOException {
+    LongSupplier clock = () -> TimeUnit.MINUTES.toNanos(minutes);
+    var vault = new ExternalVault(VaultPlace.parse(directory.toString()), CLUSTER, clock);
+    for (var object : bucket.objects.entrySet()) {
+      vault.put(new ObjectName(object.getKey()), object.getValue());
+    }
+    assertEquals(Optional.of(Duration.ofDays(1)), check.lock());
+
+    check = new VaultCheck(vault, clock);
+
+    assertEquals(Optional.empty(), hourlyCheck(signer));
+    assertEquals(Optional.empty(), check.lock());
   }
 
   @Test
