@@ -652,6 +652,26 @@
         </dependency>
       </dependencies>
     </profile>
+    <!-- Lets scripts/mutants resolve the class path of PIT. -->
+    <profile>
+      <id>pit</id>
+      <dependencies>
+        <dependency>
+          <groupId>org.pitest</groupId>
+          <artifactId>pitest-command-line</artifactId>
+          <version>${pitest.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>org.pitest</groupId>
+          <artifactId>pitest-junit5-plugin</artifactId>
+          <version>${pitest-junit5.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>org.junit.platform</groupId>
+          <artifactId>junit-platform-launcher</artifactId>
+        </dependency>
+      </dependencies>
+    </profile>
     <!-- -Dquick skips the static analysis (see scripts/lib/build.sh). It uses a separate output directory,
          because the default build would otherwise consider the classes up to date and never analyze them. -->
     <profile>
