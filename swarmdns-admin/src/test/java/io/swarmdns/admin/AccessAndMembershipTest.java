@@ -457,6 +457,9 @@ class AccessAndMembershipTest {
         () -> node.admin().removeNode(of("n2")));
     node.enrol("n3", Role.PRIMARY, true);
     node.log.members(voter("n1"), voter("n2"), voter("n3"));
+    node.setGossipState("n3", Role.PRIMARY, false);
+    assertTrue(node.admin().drainNode(of("n2")).getNeeded().startsWith("its vote is needed"));
+    node.setGossipState("n3", Role.PRIMARY, true);
     assertEquals("", node.admin().drainNode(of("n2")).getNeeded());
     // n3 cannot count on n2, because both draining nodes may be stopped at the same time.
     assertTrue(node.admin().drainNode(of("n3")).getNeeded().startsWith("its vote is needed"));

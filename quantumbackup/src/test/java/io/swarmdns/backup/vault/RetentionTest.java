@@ -302,6 +302,9 @@ class RetentionTest {
   private static final class Forks extends Lines {
     @Override
     public Lineage lineage(ObjectName name, byte[] bytes) throws IOException {
+      if (Lines.text(bytes).equals("damaged")) {
+        throw new IOException("the segment is damaged");
+      }
       long index = name.isPoint() ? point(bytes).index() : 0;
       var last = name.isPoint() ? position(index, index, name.sequence()) : name.position();
       return Lineage.newBuilder()
@@ -335,6 +338,52 @@ class RetentionTest {
     assertTrue(vault.has(current));
     assertEquals(isKept, vault.has(abandoned));
     assertEquals(isKept, vault.has(journal));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"400, false", "401, true"})
+  void anAbandonedHistoryIsKeptWhileItMayBeLocked(int lockDays, boolean isKept) throws IOException {
+    var vault = new DirectoryVault(directory);
+    var abandoned = ObjectName.ofPoint(0, NOW - 400 * DAY);
+    put(vault, ObjectName.ofPoint(0, NOW), "20");
+    put(vault, abandoned, "30");
+
+    var retained =
+        new RetainedBackups(
+            vault,
+            vault.list(ObjectName.POINTS),
+            new Forks(),
+            KEEPING,
+            BackupAges.byCalendar(NOW),
+            NOW - lockDays * DAY);
+
+    assertEquals(isKept, retained.points().contains(abandoned));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"intact, false", "damaged, true"})
+  void onlyAReadableSegmentReplacesItsParts(String merged, boolean isPartKept) throws IOException {
+    var vault = new DirectoryVault(directory);
+    var part = ObjectName.ofJournal(0, 1, 30, position(30, 31, NOW + 1));
+    put(vault, ObjectName.ofPoint(0, NOW), "30");
+    put(vault, part, "intact");
+    put(vault, ObjectName.ofJournal(0, 1, 30, position(30, 32, NOW + 2)), merged);
+
+    var _ = Retention.look(vault, KEEPING, new Forks(), NOW + 2).apply();
+
+    assertEquals(isPartKept, vault.has(part));
+  }
+
+  @Test
+  void aSegmentThatArrivesDuringARunIsJudgedByItsIndexes() throws IOException {
+    var vault = new DirectoryVault(directory);
+    put(vault, ObjectName.ofPoint(0, NOW), "30");
+
+    var retention = Retention.look(vault, KEEPING, new Lines(), NOW);
+
+    assertTrue(retention.needs(ObjectName.ofJournal(0, 1, 30, 31)));
+    assertFalse(retention.needs(ObjectName.ofJournal(0, 1, 20, 21)));
+    assertTrue(retention.needs(ObjectName.ofJournal(1, 1, 20, 21)), "a group without a point");
   }
 
   private ObjectName object(DirectoryVault vault, String text, long seconds) throws IOException {

@@ -187,6 +187,19 @@ class VaultCheckTest {
   }
 
   @Test
+  void repeatedWriteFailuresCountEvenIfTheProbeSucceeds() {
+    bucket.mode = MemoryBucket.Mode.READ_ONLY;
+    for (int i = 0; i < 2; i++) {
+      assertThrows(
+          IOException.class, () -> check.vault().put(ObjectName.ofPoint(0, 2), new byte[1]));
+    }
+    bucket.mode = MemoryBucket.Mode.WORKING;
+
+    assertRaised("vault-unusable", poll(POINT, signer, 0));
+    assertEquals(Optional.empty(), poll(POINT, signer, 0));
+  }
+
+  @Test
   void aDirectoryNeedsNoObjectLock(@TempDir Path directory) throws IOException {
     LongSupplier clock = () -> TimeUnit.MINUTES.toNanos(minutes);
     var vault = new ExternalVault(VaultPlace.parse(directory.toString()), CLUSTER, clock);
