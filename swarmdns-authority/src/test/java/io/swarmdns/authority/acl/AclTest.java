@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class AclTest {
@@ -185,6 +186,7 @@ class AclTest {
   }
 
   @Test
+  @Tag("no-mutants")
   void tenThousandGrantsCostLittle() {
     for (int i = 0; i < 10_000; i++) {
       grant(transfer().addNetworks("10." + i / 250 + "." + i % 250 + ".0/24").addKeys("k."));

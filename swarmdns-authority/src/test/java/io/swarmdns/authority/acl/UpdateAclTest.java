@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the ACL for dynamic updates, in which grants can be restricted to names and record types.
@@ -315,6 +316,7 @@ class UpdateAclTest {
 
   /// Covers two common setups: one TSIG key per host, and one TSIG key for many names.
   @Test
+  @Tag("no-mutants")
   void tenThousandGrantsCostLittle() {
     for (int i = 0; i < 5_000; i++) {
       grant(update().addKeys("k" + i + ".").setKeyName(true));
