@@ -1,6 +1,9 @@
 package io.swarmdns.ctl;
 
 import io.swarmdns.ctl.admin.AdminCommand;
+import io.swarmdns.ctl.apply.ApplyCommand;
+import io.swarmdns.ctl.apply.DiffCommand;
+import io.swarmdns.ctl.apply.ExportCommand;
 import io.swarmdns.ctl.backup.BackupCommand;
 import io.swarmdns.ctl.catalog.CatalogCommand;
 import io.swarmdns.ctl.certificate.CertificateCommand;
@@ -35,9 +38,6 @@ import io.swarmdns.ctl.trail.TrailCommand;
 import io.swarmdns.ctl.view.ViewCommand;
 import io.swarmdns.ctl.web.ApiKeyCommand;
 import io.swarmdns.ctl.web.WebCommand;
-import io.swarmdns.ctl.zone.ApplyCommand;
-import io.swarmdns.ctl.zone.DiffCommand;
-import io.swarmdns.ctl.zone.ExportCommand;
 import io.swarmdns.ctl.zone.ZoneCommand;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.input.InvalidInputException;

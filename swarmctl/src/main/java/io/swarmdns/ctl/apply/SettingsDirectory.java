@@ -2,6 +2,7 @@ package io.swarmdns.ctl.apply;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.yaml.SettingsFiles;
 import io.swarmdns.ctl.yaml.YamlSchema;
 import io.swarmdns.ctl.yaml.YamlWriter;
 import io.swarmdns.proto.Declarations;

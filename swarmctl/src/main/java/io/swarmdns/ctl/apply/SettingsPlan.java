@@ -6,6 +6,7 @@ import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.ctl.output.Printable;
+import io.swarmdns.ctl.yaml.SettingsFiles;
 import io.swarmdns.proto.ApplySettingsReply;
 import io.swarmdns.proto.ApplySettingsRequest;
 import io.swarmdns.proto.DeclaredSecret;

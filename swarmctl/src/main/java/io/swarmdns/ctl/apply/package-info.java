@@ -1,4 +1,5 @@
-/// Reads, writes and applies settings files. Start with [io.swarmdns.ctl.apply.SettingsPlan].
+/// `swarmctl apply`, `diff` and `export`: the whole cluster as a directory of zone files and
+/// settings files. Start reading at [ApplyCommand].
 @NullMarked
 package io.swarmdns.ctl.apply;
 

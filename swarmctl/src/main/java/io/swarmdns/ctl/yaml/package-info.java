@@ -1,4 +1,5 @@
-/// Converts protobuf messages to and from YAML. Start with [io.swarmdns.ctl.yaml.YamlKeys].
+/// Reads settings files, and converts protobuf messages to and from YAML. Start reading at
+/// [YamlKeys].
 @NullMarked
 package io.swarmdns.ctl.yaml;
 

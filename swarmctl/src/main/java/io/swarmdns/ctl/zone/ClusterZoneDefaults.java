@@ -11,11 +11,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Requests the cluster's defaults for zones when a command first needs them. Not thread-safe.
-final class ClusterZoneDefaults {
+public final class ClusterZoneDefaults {
   private final CommandSession session;
   private @Nullable ZoneDefaults defaults;
 
-  ClusterZoneDefaults(CommandSession session) {
+  public ClusterZoneDefaults(CommandSession session) {
     this.session = session;
   }
 
@@ -31,7 +31,7 @@ final class ClusterZoneDefaults {
     return defaults;
   }
 
-  List<String> nameServers() {
+  public List<String> nameServers() {
     return get().getNameServersList();
   }
 

@@ -22,7 +22,7 @@ import java.util.List;
 
 /// Streams zone exports to a writer or to files. Each file is written under a temporary name in the
 /// target directory, and renamed when it is complete.
-final class ZoneExporter {
+public final class ZoneExporter {
   private ZoneExporter() {}
 
   /// Returns the remarks about omitted records.
@@ -56,7 +56,7 @@ final class ZoneExporter {
   }
 
   /// Writes one file per zone. Other files in the directory are left unchanged.
-  static ExitCode toDirectory(
+  public static ExitCode toDirectory(
       CommandSession session, List<String> zones, ExportRequest options, Path directory)
       throws InterruptedException, IOException {
     if (Files.exists(directory) && !Files.isDirectory(directory)) {

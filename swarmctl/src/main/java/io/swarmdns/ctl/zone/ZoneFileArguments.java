@@ -3,7 +3,6 @@ package io.swarmdns.ctl.zone;
 import static java.util.stream.Collectors.toSet;
 
 import io.swarmdns.convert.ImportSource;
-import io.swarmdns.ctl.apply.SettingsFiles;
 import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.convert.ZoneFileConverter;
@@ -11,6 +10,7 @@ import io.swarmdns.ctl.convert.ZoneFileConverter.ZoneFile;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.steer.SteeringFiles;
 import io.swarmdns.ctl.typed.ZoneOrigins;
+import io.swarmdns.ctl.yaml.SettingsFiles;
 import io.swarmdns.zone.text.TextFormat;
 import io.swarmdns.zone.text.ZoneFileNames;
 import java.io.IOException;
@@ -27,22 +27,22 @@ import org.jspecify.annotations.Nullable;
 /// Maps file and directory arguments to zones. In a directory, the file name determines the zone,
 /// as in a node's zone directory, and hidden entries are not searched. A file that is named
 /// directly on the command line may have any name if its content identifies the zone.
-final class ZoneFileArguments {
+public final class ZoneFileArguments {
   /// The files that the arguments select, and the directory entries that they do not.
   ///
   /// @param steering the YAML files with pools and steering policies
   /// @param settings the YAML files with a version line
-  record Selection(
+  public record Selection(
       List<ZoneFile> files, List<Path> steering, List<Path> settings, List<Skipped> skipped) {
-    List<Path> yamlFiles() {
+    public List<Path> yamlFiles() {
       return Stream.concat(settings.stream(), steering.stream()).toList();
     }
   }
 
   /// @param isZoneLost whether the file appears to contain a zone that is not applied
-  record Skipped(Path path, String reason, boolean isZoneLost) {}
+  public record Skipped(Path path, String reason, boolean isZoneLost) {}
 
-  static final String SUFFIX = ".zone";
+  public static final String SUFFIX = ".zone";
   private static final String ROOT = "@";
   private static final int DEPTH_MAX = 16;
   private static final int FILES_MAX = 1_000_000;
@@ -64,7 +64,7 @@ final class ZoneFileArguments {
   /// @param suffix the suffix of zone files, as in the node's setting `zones.suffix`
   /// @throws CommandFailure if a file's zone is unknown, a directory contains no zone file, or two
   ///   files have the same zone
-  static Selection of(List<Path> paths, String suffix, ViewOption view) throws IOException {
+  public static Selection of(List<Path> paths, String suffix, ViewOption view) throws IOException {
     var arguments = new ZoneFileArguments(new ZoneFileNames(suffix), view);
     for (Path path : paths) {
       if (Files.isDirectory(path)) {
@@ -89,7 +89,7 @@ final class ZoneFileArguments {
   /// Determines the zone of a file that was given directly.
   ///
   /// @param zone the zone's ID, or null to detect it from the content or the file name
-  static ZoneFile of(Path path, @Nullable String zone, ViewOption view) throws IOException {
+  public static ZoneFile of(Path path, @Nullable String zone, ViewOption view) throws IOException {
     return zone == null
         ? new ZoneFileArguments(new ZoneFileNames(SUFFIX), view).identify(path)
         : zoneFile(path, zone);
@@ -98,7 +98,7 @@ final class ZoneFileArguments {
   /// Determines the zone of a zone file that was read from standard input.
   ///
   /// @param zone the zone's ID, or null to detect it from the content
-  static ZoneFile of(StandardInput input, @Nullable String zone, ViewOption view)
+  public static ZoneFile of(StandardInput input, @Nullable String zone, ViewOption view)
       throws IOException {
     var name = StandardInput.NAME;
     return new ZoneFile(
@@ -235,7 +235,7 @@ final class ZoneFileArguments {
 
   /// Returns the file name for a zone. A slash, which reverse zones may contain (RFC 2317), is
   /// escaped.
-  static String nameFor(String zone) {
+  public static String nameFor(String zone) {
     String origin = ZoneOrigins.origin(zone);
     String view = ZoneOrigins.view(zone);
     String name = origin.equals(".") ? ROOT : origin.substring(0, origin.length() - 1);

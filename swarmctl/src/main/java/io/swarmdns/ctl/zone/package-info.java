@@ -1,4 +1,4 @@
-/// `swarmctl zone` and `swarmctl apply`: commands for whole zones. Start reading at [ZoneCommand].
+/// `swarmctl zone`: commands for whole zones. Start reading at [ZoneCommand].
 @NullMarked
 package io.swarmdns.ctl.zone;
 

@@ -1,6 +1,5 @@
-package io.swarmdns.ctl.zone;
+package io.swarmdns.ctl.apply;
 
-import io.swarmdns.ctl.apply.SettingsPlan;
 import io.swarmdns.ctl.bulk.BatchRunner;
 import io.swarmdns.ctl.bulk.BulkReport;
 import io.swarmdns.ctl.command.CommandSession;
@@ -19,6 +18,7 @@ import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.yaml.YamlWriter;
+import io.swarmdns.ctl.zone.ZoneFileArguments;
 import io.swarmdns.ctl.zone.ZoneFileArguments.Selection;
 import io.swarmdns.proto.ApplySettingsRequest;
 import io.swarmdns.proto.BatchItem;

@@ -1,12 +1,12 @@
-package io.swarmdns.ctl.zone;
+package io.swarmdns.ctl.apply;
 
-import io.swarmdns.ctl.apply.SecretsOption;
-import io.swarmdns.ctl.apply.SettingsDirectory;
-import io.swarmdns.ctl.apply.SettingsFiles;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.yaml.SettingsFiles;
+import io.swarmdns.ctl.zone.ZoneExporter;
+import io.swarmdns.ctl.zone.ZoneFileArguments;
 import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.ExportSettingsRequest;
 import java.io.IOException;

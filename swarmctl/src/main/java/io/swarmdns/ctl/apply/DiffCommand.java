@@ -1,11 +1,11 @@
-package io.swarmdns.ctl.zone;
+package io.swarmdns.ctl.apply;
 
-import io.swarmdns.ctl.apply.SettingsPlan;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.convert.ZoneFileConverter.ZoneFile;
 import io.swarmdns.ctl.edit.OverrideOption;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.zone.ZoneFileArguments;
 import io.swarmdns.proto.ApplySettingsRequest;
 import io.swarmdns.proto.ImportHeader;
 import java.io.IOException;

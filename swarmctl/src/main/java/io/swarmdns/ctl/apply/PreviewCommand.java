@@ -1,11 +1,8 @@
-package io.swarmdns.ctl.zone;
+package io.swarmdns.ctl.apply;
 
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.swarmdns.convert.Conversion;
-import io.swarmdns.ctl.apply.SecretsOption;
-import io.swarmdns.ctl.apply.SettingsFiles;
-import io.swarmdns.ctl.apply.SettingsPlan;
 import io.swarmdns.ctl.bulk.BatchRunner;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
@@ -24,6 +21,9 @@ import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.steer.ChangeTypesOption;
 import io.swarmdns.ctl.steer.SteeringFiles;
 import io.swarmdns.ctl.typed.ZoneOrigins;
+import io.swarmdns.ctl.yaml.SettingsFiles;
+import io.swarmdns.ctl.zone.ClusterZoneDefaults;
+import io.swarmdns.ctl.zone.ZoneFileArguments;
 import io.swarmdns.ctl.zone.ZoneFileArguments.Selection;
 import io.swarmdns.ctl.zone.ZoneFileArguments.Skipped;
 import io.swarmdns.proto.ApplySettingsRequest;

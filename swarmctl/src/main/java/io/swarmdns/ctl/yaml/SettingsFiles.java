@@ -1,10 +1,7 @@
-package io.swarmdns.ctl.apply;
+package io.swarmdns.ctl.yaml;
 
 import io.swarmdns.ctl.command.TextFileDecoder;
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.yaml.YamlOutline;
-import io.swarmdns.ctl.yaml.YamlReader;
-import io.swarmdns.ctl.yaml.YamlWriter;
 import io.swarmdns.proto.Declarations;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,13 +17,13 @@ import java.util.TreeMap;
 /// The declarations of several settings files.
 public final class SettingsFiles {
   /// Leaves room for the rest of a request of 4 MiB.
-  static final int REQUEST_BYTES_MAX = 4_000_000;
+  public static final int REQUEST_BYTES_MAX = 4_000_000;
 
   private final Declarations.Builder all = Declarations.newBuilder();
   private final Map<String, List<String>> positions = new TreeMap<>();
 
   /// @throws CommandFailure with the first error of each invalid file
-  SettingsFiles(List<Path> files) throws IOException {
+  public SettingsFiles(List<Path> files) throws IOException {
     var failures = new ArrayList<CommandFailure>();
     for (var file : files) {
       try {
@@ -120,17 +117,17 @@ public final class SettingsFiles {
         });
   }
 
-  Declarations.Builder declarations() {
+  public Declarations.Builder declarations() {
     return all;
   }
 
   /// The names of the fields that the files have, even as empty lists.
-  Set<String> lists() {
+  public Set<String> lists() {
     return positions.keySet();
   }
 
   /// Returns a message with the file and line of a declaration.
-  String at(String list, int index, String message) {
+  public String at(String list, int index, String message) {
     var places = positions.getOrDefault(list, List.of());
     return index < places.size() ? places.get(index) + ": " + message : message;
   }

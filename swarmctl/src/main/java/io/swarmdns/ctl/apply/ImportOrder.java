@@ -1,4 +1,4 @@
-package io.swarmdns.ctl.zone;
+package io.swarmdns.ctl.apply;
 
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.edit.ZoneFilePlan;
