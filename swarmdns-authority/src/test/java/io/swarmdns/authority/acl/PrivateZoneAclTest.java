@@ -65,6 +65,17 @@ class PrivateZoneAclTest {
         expected, acl.decide(Verb.TRANSFER, ZoneId.parse("catalog."), REQUESTER).allowed());
   }
 
+  @ParameterizedTest
+  @CsvSource({"QUERY, false", "TRANSFER, true"})
+  void anInvalidExceptionDeniesQueriesOnlyIfItListsThem(Verb verb, boolean expected)
+      throws Exception {
+    var exception =
+        "key {kind: GRANT name: '2'} grant {exception: true networks: 'nowhere' verbs: %s}";
+    var acl = new Acl(settings(grant("verbs: QUERY zones: 'in.test.'"), exception.formatted(verb)));
+
+    assertEquals(expected, acl.decide(Verb.QUERY, CHILD, REQUESTER).allowed());
+  }
+
   @Test
   void theAclForMissingZonesDoesNotRevealThatAZoneIsPrivate() throws Exception {
     var acl = new Acl(settings(grant("verbs: TRANSFER")));
@@ -81,6 +92,7 @@ class PrivateZoneAclTest {
           names: "pc.in.test."                                   | true
           names: "pc.in.test." exception: true                   | false
           names: "pc.in.test." keys: "other."                    | false
+          names: "pc.in.test." types: "TXT"                      | false
           trees: "in.test." zones: "test."                       | true
           trees: "in.test."                                      | false
           trees: "in.test." zones: ["test.", "in.test."]         | false

@@ -146,6 +146,9 @@ class UpdateAclTest {
   void anExceptionForOneNameDeniesTheWholeZoneAndEveryTypeWithAny() {
     grant(update());
     grant(update().setException(true).addNames("www.example.org.").addTypes("ANY"));
+    // These grants make the index of keys the most selective one, which does not compare names.
+    grant(update().addKeys("one."));
+    grant(update().addKeys("two."));
 
     assertFalse(updates("k", "www.example.org", "A"));
     assertTrue(updates("k", "other.example.org", "A"));
