@@ -70,8 +70,9 @@ class PrivateZoneAclTest {
   void anInvalidExceptionDeniesQueriesOnlyIfItListsThem(Verb verb, boolean expected)
       throws Exception {
     var exception =
-        "key {kind: GRANT name: '2'} grant {exception: true networks: 'nowhere' verbs: %s}";
-    var acl = new Acl(settings(grant("verbs: QUERY zones: 'in.test.'"), exception.formatted(verb)));
+        "key {kind: GRANT name: '2'} grant {exception: true networks: 'nowhere' verbs: %s}"
+            .formatted(verb);
+    var acl = new Acl(settings(grant("verbs: QUERY zones: 'in.test.'"), exception));
 
     assertEquals(expected, acl.decide(Verb.QUERY, CHILD, REQUESTER).allowed());
   }
