@@ -10,18 +10,23 @@ import io.swarmdns.authority.submit.DeletedZoneExpiry;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.backup.vault.Lineages;
+import io.swarmdns.cluster.clock.ClockMonitor;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.system.NodeClock;
+import io.swarmdns.system.SharedTimer;
 import io.swarmdns.system.TaskMonitor;
 import io.swarmdns.system.TrustedTime;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -35,7 +40,10 @@ public final class RetentionJob {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
   private static final int BATCH_BYTES = 128 << 10;
 
-  private final ClusterContext context;
+  private final GroupContext root;
+  private final IntFunction<Optional<GroupContext>> groups;
+  private final ClockMonitor clock;
+  private final SecureRandom random;
   private final Supplier<Duration> backupsKept;
   private final String author;
   private final AtomicBoolean isSweepDue = new AtomicBoolean();
@@ -43,36 +51,45 @@ public final class RetentionJob {
   private Optional<RetentionTime> seen = Optional.empty();
   private List<Integer> sweptGroups = List.of();
 
+  /// @param groups returns a placement group by number, or empty if this node does not hold it
   /// @param backupsKept supplies the longest time for which a vault keeps a backup
-  public RetentionJob(ClusterContext context, Supplier<Duration> backupsKept) {
-    this.context = context;
+  public RetentionJob(
+      String node,
+      GroupContext root,
+      IntFunction<Optional<GroupContext>> groups,
+      ClockMonitor clock,
+      SecureRandom random,
+      Supplier<Duration> backupsKept) {
+    this.root = root;
+    this.groups = groups;
+    this.clock = clock;
+    this.random = random;
     this.backupsKept = backupsKept;
-    author = "node " + context.name();
+    author = "node " + node;
   }
 
-  public void start() {
-    RetentionTime.of(cluster())
-        .ifPresent(time -> context.clock().confirm(time.state().getCalendarMillis()));
-    context.clock().onStep(() -> isSweepDue.set(true));
-    context
-        .state()
+  /// Starts periodic polling, until the timer shuts down.
+  public void start(SharedTimer timer, Executor workers) {
+    RetentionTime.of(cluster()).ifPresent(time -> clock.confirm(time.state().getCalendarMillis()));
+    clock.onStep(() -> isSweepDue.set(true));
+    root.state()
         .subscribeSettings((_, keys) -> {
           if (keys.stream().anyMatch(key -> DeletedZoneExpiry.KINDS.contains(key.getKind()))) {
             hasDeletions.set(true);
           }
         });
-    context
-        .timer()
-        .repeatOn("retention", context.workers(), POLL_INTERVAL, POLL_INTERVAL, this::poll)
+    timer
+        .repeatOn("retention", workers, POLL_INTERVAL, POLL_INTERVAL, this::poll)
         .allow(TaskMonitor.LONG_STEP);
   }
 
   private Settings cluster() {
-    return context.state().settings();
+    return root.state().settings();
   }
 
-  private void poll() {
-    var log = context.log().status();
+  /// Runs one round, and blocks until its changes are committed or have failed.
+  public void poll() {
+    var log = root.log().status();
     if (!log.hasLeaderContact() || cluster().featureLevel() < FeatureLevel.RETENTION_TIME) {
       return;
     }
@@ -80,15 +97,14 @@ public final class RetentionJob {
       var time = RetentionTime.of(cluster());
       if (time.isPresent() && !time.equals(seen)) {
         seen = time;
-        context.clock().confirm(time.get().state().getCalendarMillis());
+        clock.confirm(time.get().state().getCalendarMillis());
         isSweepDue.set(true);
       }
       if (log.isLeader()) {
-        context
-            .settingsWriter()
+        writer(root)
             .change(author, now -> nextTime(now).map(next -> next.store(now).setTimesOnly(true)));
       }
-      var trusted = context.clock().trustedTime();
+      var trusted = clock.trustedTime();
       if (time.isPresent() && trusted.isPresent()) {
         sweepIfDue(new DeletedZoneExpiry(time.get(), trusted.get()));
       }
@@ -106,16 +122,16 @@ public final class RetentionJob {
   private Optional<RetentionTime> nextTime(Settings now) {
     var time = RetentionTime.of(now);
     if (time.isEmpty()) {
-      var clock = context.clock().state();
-      return Optional.of(RetentionTime.start(clock.lastMillis(), clock.expectedMillis()));
+      var reading = clock.state();
+      return Optional.of(RetentionTime.start(reading.lastMillis(), reading.expectedMillis()));
     }
-    return context.clock().trustedTime().filter(time.get()::isUpdateDue).map(time.get()::advance);
+    return clock.trustedTime().filter(time.get()::isUpdateDue).map(time.get()::advance);
   }
 
   private void sweepIfDue(DeletedZoneExpiry expiry) throws InterruptedException {
     var led =
         Stream.concat(Stream.of(0), cluster().groups().keySet().stream())
-            .flatMap(number -> context.groups().apply(number).stream())
+            .flatMap(number -> groups.apply(number).stream())
             .filter(group -> group.log().status().isLeader())
             .toList();
     var numbers = led.stream().map(GroupContext::number).toList();
@@ -158,7 +174,7 @@ public final class RetentionJob {
   }
 
   private SettingsWriter writer(GroupContext group) {
-    return new SettingsWriter(group.leader(), group.state(), group.log(), context.random());
+    return new SettingsWriter(group.leader(), group.state(), group.log(), random);
   }
 
   private void expireZones(GroupContext group, List<DeletedZone> expired)
@@ -173,7 +189,7 @@ public final class RetentionJob {
     for (var batch : batches(expired)) {
       var change = SettingsChange.newBuilder().addAllExpected(batch);
       batch.forEach(setting -> change.addRemove(setting.getKey()));
-      context.settingsWriter().change(author, _ -> Optional.of(change));
+      writer(root).change(author, _ -> Optional.of(change));
       batch.forEach(setting ->
           LOG.info(
               "retention has ended for {} {}",
@@ -190,8 +206,7 @@ public final class RetentionJob {
     var outdated =
         settings.stream().filter(setting -> !update.apply(setting).equals(setting)).toList();
     for (var batch : batches(outdated)) {
-      context
-          .settingsWriter()
+      writer(root)
           .change(
               author,
               now -> {

@@ -70,8 +70,8 @@ final class BackupServices {
     new BackupCopyReconciler(cluster, vault, holders, section.copies()).start();
     new FileBackupScheduler(cluster, vault, holders, fileBackups).start();
 
-    var maintenance = new VaultMaintenance(cluster, vault, holders, options.vaultMaintenance());
-    maintenance.start();
+    var maintenance = VaultMaintenance.of(cluster, vault, holders, options.vaultMaintenance());
+    maintenance.start(cluster.timer(), cluster.workers());
     Supplier<BackupSummary> summary =
         () ->
             BackupSummaryCollector.of(cluster.settings(), maintenance.lastResult(), Instant.now());
@@ -84,7 +84,15 @@ final class BackupServices {
     issuerKeys.start();
     monitoring.addProblems(issuerKeys::warnings);
 
-    new RetentionJob(cluster, maintenance::longestRetention).start();
+    var retention =
+        new RetentionJob(
+            cluster.name(),
+            cluster.rootGroup(),
+            cluster.groups(),
+            cluster.clock(),
+            cluster.random(),
+            maintenance::longestRetention);
+    retention.start(cluster.timer(), cluster.workers());
     return new ClusterVaults(cluster, vault, holders);
   }
 

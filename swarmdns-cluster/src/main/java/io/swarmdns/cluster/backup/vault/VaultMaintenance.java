@@ -1,23 +1,32 @@
 package io.swarmdns.cluster.backup.vault;
 
 import io.swarmdns.authority.settings.RetentionTime;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.backup.care.Completion;
 import io.swarmdns.backup.care.Pace;
 import io.swarmdns.backup.care.Scrub;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.Keeping;
 import io.swarmdns.backup.vault.OwnVault;
+import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.cluster.backup.keys.BackupSigners;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.NodeClock;
+import io.swarmdns.system.SharedTimer;
 import io.swarmdns.system.TaskMonitor;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.BinaryOperator;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,9 +49,9 @@ public final class VaultMaintenance {
   /// External vaults are pruned rarely, because object stores charge per request.
   private static final Duration EXTERNAL_PRUNE_INTERVAL = Duration.ofDays(1);
 
-  private final ClusterContext context;
+  private final LocalNode node;
   private final DirectoryVault vault;
-  private final VaultRegistry holders;
+  private final OtherVaults others;
   private final Options options;
   private final TaskMonitor monitor = new TaskMonitor("vault maintenance").allow(RUN_MAX);
 
@@ -57,31 +66,59 @@ public final class VaultMaintenance {
   /// @param scrubEvery the interval at which all objects are read and verified
   public record Options(Keeping retention, Duration scrubEvery) {}
 
-  /// @param vault this node's vault
-  /// @param holders the vaults from which missing objects can be fetched
-  public VaultMaintenance(
-      ClusterContext context, DirectoryVault vault, VaultRegistry holders, Options options) {
-    this.context = context;
+  /// @param isLeader whether this node leads group 0
+  /// @param signer supplies the keys that verify backups, or empty while they are unknown
+  record LocalNode(
+      String name,
+      NodeClock clock,
+      Supplier<Settings> settings,
+      BooleanSupplier isLeader,
+      Supplier<Optional<SignerKeys>> signer) {}
+
+  /// @param external supplies the available external vaults, by name
+  /// @param working supplies the vaults from which missing objects can be fetched
+  /// @param locks supplies the periods for which the buckets lock new objects
+  record OtherVaults(
+      Supplier<Map<String, OwnVault>> external,
+      Supplier<List<Vault>> working,
+      Supplier<List<Duration>> locks) {}
+
+  VaultMaintenance(LocalNode node, DirectoryVault vault, OtherVaults others, Options options) {
+    this.node = node;
     this.vault = vault;
-    this.holders = holders;
+    this.others = others;
     this.options = options;
   }
 
-  /// Starts periodic maintenance, until the node shuts down.
-  public void start() {
+  /// @param vault this node's vault
+  /// @param holders the vaults from which missing objects can be fetched
+  public static VaultMaintenance of(
+      ClusterContext context, DirectoryVault vault, VaultRegistry holders, Options options) {
+    var node =
+        new LocalNode(
+            context.name(),
+            context.clock(),
+            context::settings,
+            () -> context.log().status().isLeader(),
+            () -> BackupSigners.verificationKeys(context));
+    var others = new OtherVaults(holders::externalVaults, holders::workingOthers, holders::locks);
+    return new VaultMaintenance(node, vault, others, options);
+  }
+
+  /// Starts periodic maintenance, until the timer shuts down.
+  public void start(SharedTimer timer, Executor workers) {
     nextRunMillis =
-        context.clock().monotonic().millis()
+        node.clock().monotonic().millis()
             + Math.min(INITIAL_DELAY.toMillis(), interval().toMillis());
     prunedSeconds =
-        RetentionTime.of(context.state().settings())
+        RetentionTime.of(node.settings().get())
                 .map(time -> time.state().getRetentionMillis())
-                .orElseGet(context.clock()::millis)
+                .orElseGet(node.clock()::millis)
             / 1000;
-    context
-        .timer()
-        .repeatOn("vault schedule", context.workers(), POLL_INTERVAL, POLL_INTERVAL, this::poll)
+    timer
+        .repeatOn("vault schedule", workers, POLL_INTERVAL, POLL_INTERVAL, this::poll)
         .allow(RUN_MAX);
-    context.timer().watch(monitor);
+    timer.watch(monitor);
   }
 
   private Duration interval() {
@@ -89,8 +126,8 @@ public final class VaultMaintenance {
   }
 
   /// Also runs early after a confirmed jump of the time.
-  private void poll() {
-    long now = context.clock().monotonic().millis();
+  void poll() {
+    long now = node.clock().monotonic().millis();
     var expiry = expiry();
     if (now >= nextRunMillis
         || expiry
@@ -107,7 +144,7 @@ public final class VaultMaintenance {
   /// Returns the longest time for which this node's vault or a bucket keeps a backup that is not
   /// the newest.
   public Duration longestRetention() {
-    return holders.locks().stream()
+    return others.locks().get().stream()
         .reduce(options.retention().longest(), BinaryOperator.maxBy(Comparator.naturalOrder()));
   }
 
@@ -120,10 +157,10 @@ public final class VaultMaintenance {
     try {
       if (expiry.isPresent()) {
         prunedSeconds = expiry.get().nowSeconds();
-        prune(context.name(), vault, expiry.get());
+        prune(node.name(), vault, expiry.get());
         pruneExternal(expiry.get());
       }
-      var signer = BackupSigners.verificationKeys(context);
+      var signer = node.signer().get();
       if (signer.isPresent()) {
         scrub(signer.get());
         repair(signer.get(), expiry);
@@ -138,8 +175,8 @@ public final class VaultMaintenance {
 
   /// Returns an empty result while nothing may be deleted.
   private Optional<BackupExpiry> expiry() {
-    var cluster = context.state().settings();
-    return context.clock().trustedTime().flatMap(now -> BackupExpiry.at(now, cluster));
+    var cluster = node.settings().get();
+    return node.clock().trustedTime().flatMap(now -> BackupExpiry.at(now, cluster));
   }
 
   private void prune(String name, OwnVault from, BackupExpiry expiry) throws IOException {
@@ -157,13 +194,14 @@ public final class VaultMaintenance {
   /// group 0 prunes them. If the cluster has no permission to delete, retention is left to the
   /// vault's operator.
   private void pruneExternal(BackupExpiry expiry) {
-    if (!context.log().status().isLeader()
+    if (!node.isLeader().getAsBoolean()
         || expiry.nowSeconds() - externalPrunedSeconds < EXTERNAL_PRUNE_INTERVAL.toSeconds()) {
       return;
     }
     externalPrunedSeconds = expiry.nowSeconds();
-    holders
-        .externalVaults()
+    others
+        .external()
+        .get()
         .forEach((name, external) -> {
           try {
             prune(name, external, expiry);
@@ -174,7 +212,7 @@ public final class VaultMaintenance {
   }
 
   private void scrub(SignerKeys signer) throws IOException, InterruptedException {
-    var since = Duration.between(Scrub.last(vault), context.clock().instant());
+    var since = Duration.between(Scrub.last(vault), node.clock().instant());
     if (since.abs().compareTo(options.scrubEvery()) < 0) {
       return;
     }
@@ -195,13 +233,13 @@ public final class VaultMaintenance {
   private void repair(SignerKeys signer, Optional<BackupExpiry> expiry)
       throws IOException, InterruptedException {
     // A node with a wrong signer has quarantined intact objects.
-    var sources = new ArrayList<>(holders.workingOthers());
+    var sources = new ArrayList<>(others.working().get());
     sources.add(vault.quarantine());
     var completion = new Completion(vault, sources, signer, RATE_LIMIT);
     var missing = completion.mend();
     int inherited = 0;
-    for (var saved : context.state().settings().backups().savedGroups().entrySet()) {
-      if (expiry.isPresent() && saved.getValue().getNodesList().contains(context.name())) {
+    for (var saved : node.settings().get().backups().savedGroups().entrySet()) {
+      if (expiry.isPresent() && saved.getValue().getNodesList().contains(node.name())) {
         inherited += completion.inherit(saved.getKey(), options.retention(), expiry.get().ages());
       }
     }
