@@ -499,6 +499,57 @@ class TimedChangesTest extends SettingsFilesFixture {
   }
 
   @Test
+  void onlyTheDueStepsOfAZoneRunEvenIfTheyShareAnRRset() throws Exception {
+    timed("record add a.test @ TXT one --for 10m");
+    timed("record add a.test @ TXT two --for 10m");
+    timed("record set a.test www A 192.0.2.9 --for 1h");
+    pass(11);
+    assertEquals("3600 spf", answer("a.test.", Type.TXT));
+    assertEquals("3600 192.0.2.9", www());
+  }
+
+  @Test
+  void aRevocationBeforeTheSwitchKeepsTheSameRecordOfAnotherWriter() throws Exception {
+    ctl(0, "api-key create deploy --level editor --zone a.test");
+    command.caller = new Caller.KeyHolder("deploy");
+    timed("record add a.test www A 192.0.2.9 --for 10m --at " + in(5));
+    command.caller = new Caller.LocalOwner();
+    ctl(0, "record add a.test www A 192.0.2.9");
+    ctl(0, "api-key revoke deploy");
+    pass(6);
+    assertEquals("3600 192.0.2.1, 3600 192.0.2.9", www());
+  }
+
+  @Test
+  void aCancellationBeforeTheSwitchKeepsTheSameRecordOfAnotherWriter() throws Exception {
+    var id = timed("record add a.test www A 192.0.2.9 --for 10m --at " + in(5));
+    ctl(0, "record add a.test www A 192.0.2.9");
+    ctl(0, "change cancel a.test " + id);
+    assertEquals("3600 192.0.2.1, 3600 192.0.2.9", www());
+  }
+
+  @Test
+  void aRestrictedAuthorsScheduledAliasIsRestricted() throws Exception {
+    ctl(0, "record set a.test inner A 10.0.0.5 --ttl 600");
+    ctl(0, "api-key create deploy --level editor --zone a.test");
+    command.caller = new Caller.KeyHolder("deploy");
+    timed("record set a.test app ALIAS inner --ttl 600 --at " + in(5));
+    command.caller = new Caller.LocalOwner();
+    pass(6);
+    assertOnlyTheRestrictionHidesTheAddress();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', 192.0.2.1", "--override locked, 192.0.2.9"})
+  void aSwitchOverridesALaterLockOnlyOnRequest(String option, String address) throws Exception {
+    ctl(0, "zone set a.test --protect");
+    timed("record set a.test www A 192.0.2.9 --at " + in(5) + " " + option);
+    ctl(0, "record lock a.test www A");
+    pass(6);
+    assertEquals("3600 " + address, www());
+  }
+
+  @Test
   void anUndeleteHoldsOnlyTheStepsThatAreOverdue() throws Exception {
     timed("record set a.test www A 192.0.2.9 --for 10m");
     timed("record add a.test @ TXT one --for 1h");
@@ -582,6 +633,17 @@ class TimedChangesTest extends SettingsFilesFixture {
     assertEquals("3600 192.0.2.2", answer("www.a.test.", Type.A, Model.Client.GUEST));
     assertEquals("3600 new", answer("a.test.", Type.TXT, Model.Client.GUEST));
     ctl(0, "diff ~/out/a.test..office.zone");
+  }
+
+  @Test
+  void anOverlayKeepsItsOwnRecordAfterARevert() throws Exception {
+    ctl(0, "view create office --from 10.0.0.0/8");
+    ctl(0, "zone create a.test --view office --overlay");
+    ctl(0, "record set a.test www A 192.0.2.5 --view office");
+    timed("record set a.test www A 192.0.2.9 --view office --for 10m");
+    pass(11);
+    ctl(0, "record set a.test www A 192.0.2.2");
+    assertEquals("3600 192.0.2.5", answer("www.a.test.", Type.A, Model.Client.GUEST));
   }
 
   @Test
