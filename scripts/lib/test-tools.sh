@@ -88,8 +88,12 @@ install_page_tools() { ! has_command npm || (cd swarmdns-admin && npm ci --silen
 
 require_test_tools() { require_packages "${TEST_PACKAGES[@]}"; }
 
+# Puts tofu on PATH. The class OpenTofu finds the provider in the same environment.
+require_opentofu() { require_conda_packages opentofu opentofu=1.11 terraform-provider-dns=3.5; }
+
 require_ci_tools() {
   require_packages "${TEST_PACKAGES[@]}" "${DEPLOYMENT_PACKAGES[@]}"
   require_conda_packages actionlint actionlint
+  require_opentofu
   require_kubernetes
 }

@@ -14,8 +14,13 @@ import org.junit.jupiter.api.Assumptions;
 /// An external program that tests depend on.
 ///
 /// @param name the file name of the executable
-/// @param debianPackage the Debian package that provides the program
-public record Program(String name, String debianPackage) {
+/// @param distribution the distribution that packages the program, such as conda-forge
+/// @param packageName the package that provides the program
+public record Program(String name, String distribution, String packageName) {
+  public Program(String name, String debianPackage) {
+    this(name, "Debian", debianPackage);
+  }
+
   /// Searches for the executable on `PATH`, then in the `sbin` directories, which an ordinary
   /// user's `PATH` omits.
   public Optional<Path> find() {
@@ -32,7 +37,8 @@ public record Program(String name, String debianPackage) {
   public Optional<String> missing() {
     return find().isPresent()
         ? Optional.empty()
-        : Optional.of(name + " is not installed (Debian package " + debianPackage + ")");
+        : Optional.of(
+            name + " is not installed (" + distribution + " package " + packageName + ")");
   }
 
   /// Skips the calling test if the program is not installed. In CI the test fails instead.
@@ -66,8 +72,7 @@ public record Program(String name, String debianPackage) {
 
   /// Returns the path of the executable.
   ///
-  /// @throws IllegalStateException if the program is not installed; the message names the Debian
-  ///   package
+  /// @throws IllegalStateException if the program is not installed; the message names the package
   public String path() {
     return find().orElseThrow(() -> new IllegalStateException(missing().orElseThrow())).toString();
   }

@@ -1,5 +1,5 @@
-/// Runs external programs for tests: DNS servers, S3-compatible stores and SoftHSM. Start with
-/// [Program] and [RunningServer].
+/// Runs external programs for tests: DNS servers, S3-compatible stores, SoftHSM and OpenTofu. Start
+/// with [Program] and [RunningServer].
 @NullMarked
 package io.swarmdns.testkit.peer;
 

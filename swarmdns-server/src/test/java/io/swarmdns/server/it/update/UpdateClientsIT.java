@@ -6,12 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.swarmdns.server.it.SignedUpdate;
 import io.swarmdns.server.it.TestCluster;
 import io.swarmdns.server.it.TestNode;
+import io.swarmdns.testkit.peer.OpenTofu;
+import io.swarmdns.testkit.peer.Program;
 import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.testkit.wire.UdpClient;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,7 +26,9 @@ import java.util.List;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
@@ -35,8 +40,8 @@ import org.xbill.DNS.TSIG;
 import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
 
-/// Tests UPDATE messages like those of common third-party clients, and the log messages about
-/// misconfigured clients.
+/// Runs OpenTofu and Ansible, imitates the UPDATE messages of other third-party clients, and checks
+/// the log messages about misconfigured clients.
 final class UpdateClientsIT {
   private static final String ZONE = "dynamic.example.";
   private static final String KEY = "client.example.";
@@ -48,6 +53,65 @@ final class UpdateClientsIT {
 
   /// The number of changes that external-dns sends in one datagram.
   private static final int CHANGES = 50;
+
+  private static final Program ANSIBLE = new Program("ansible", "ansible");
+
+  private static final String TOFU_ZONE = "tofu.example.";
+
+  /// One resource of each type that the provider has. The argument is a digit in all their data.
+  private static final String TOFU_RESOURCES =
+      """
+      locals {
+        zone = "tofu.example."
+        n    = %d
+      }
+      resource "dns_a_record_set" "www" {
+        zone      = local.zone
+        name      = "www"
+        addresses = ["192.0.2.${local.n}", "192.0.2.80"]
+      }
+      resource "dns_aaaa_record_set" "www" {
+        zone      = local.zone
+        name      = "www"
+        addresses = ["2001:db8::${local.n}"]
+      }
+      resource "dns_cname_record" "shop" {
+        zone  = local.zone
+        name  = "shop"
+        cname = "shop${local.n}.example.net."
+      }
+      resource "dns_mx_record_set" "apex" {
+        zone = local.zone
+        mx {
+          preference = 10
+          exchange   = "mail${local.n}.example.net."
+        }
+      }
+      resource "dns_ns_record_set" "child" {
+        zone        = local.zone
+        name        = "child"
+        nameservers = ["ns${local.n}.example.net."]
+      }
+      resource "dns_ptr_record" "printer" {
+        zone = local.zone
+        name = "printer"
+        ptr  = "printer${local.n}.example.net."
+      }
+      resource "dns_srv_record_set" "sip" {
+        zone = local.zone
+        name = "_sip._tcp"
+        srv {
+          priority = 10
+          weight   = 1
+          port     = 5060
+          target   = "sip${local.n}.example.net."
+        }
+      }
+      resource "dns_txt_record_set" "apex" {
+        zone = local.zone
+        txt  = ["version ${local.n}"]
+      }
+      """;
 
   private static TestCluster cluster;
   private static TestNode node;
@@ -90,6 +154,79 @@ final class UpdateClientsIT {
 
   private void awaitLogLine(String text) throws Exception {
     cluster.await("the log contains: " + text, () -> node.logTail().contains(text));
+  }
+
+  @Test
+  void openTofuCreatesChangesAndDestroysRecordsInAProtectedZone(@TempDir Path directory)
+      throws Exception {
+    OpenTofu.PROGRAM.assumeInstalled();
+    node.ctl("zone", "create", TOFU_ZONE, "--ns", "ns.example.net.").mustSucceed();
+    node.ctl("grant", "update", TOFU_ZONE, "--key", KEY).mustSucceed();
+    node.ctl("zone", "set", TOFU_ZONE, "--protect", "--controller-key", KEY).mustSucceed();
+    var tofu = OpenTofu.initialize(directory, node.dns(), new OpenTofu.TsigKey(KEY, SECRET));
+    tofu.setTimeout(Poll.TIMEOUT);
+
+    assertPrints("8 added, 0 changed, 0 destroyed", tofu.apply(TOFU_RESOURCES.formatted(1)));
+    assertEquals(List.of("192.0.2.1", "192.0.2.80"), addresses("www." + TOFU_ZONE));
+
+    assertPrints("0 added, 8 changed, 0 destroyed", tofu.apply(TOFU_RESOURCES.formatted(2)));
+    assertEquals(List.of("192.0.2.2", "192.0.2.80"), addresses("www." + TOFU_ZONE));
+    assertPrints("No changes.", tofu.plan());
+
+    assertPrints("8 destroyed", tofu.destroy());
+    for (var owner : List.of("www", "shop", "child", "printer", "_sip._tcp")) {
+      assertEquals(Rcode.NXDOMAIN, node.rcode(owner + "." + TOFU_ZONE), owner);
+    }
+    assertEquals(List.of(), node.query(TOFU_ZONE, Type.MX).orElseThrow());
+    assertEquals(List.of(), node.query(TOFU_ZONE, Type.TXT).orElseThrow());
+  }
+
+  @Test
+  @Tag("long")
+  void ansibleChangesARecordOnlyIfItDiffers(@TempDir Path home) throws Exception {
+    ANSIBLE.assumeInstalled();
+    var file = home.resolve("ansible.key");
+    Files.writeString(file, "hmac-sha256:ansible:" + SECRET);
+    node.ctl("key", "import", file.toString()).mustSucceed();
+    node.ctl("grant", "update", ZONE, "--key", "ansible", "--name", "play", "--type", "A")
+        .mustSucceed();
+
+    assertPrints("\"changed\": true", runAnsible(home, "value=192.0.2.1"));
+    assertEquals(List.of("192.0.2.1"), addresses("play." + ZONE));
+
+    assertPrints("\"changed\": true", runAnsible(home, "value=192.0.2.2,192.0.2.3"));
+    assertEquals(List.of("192.0.2.2", "192.0.2.3"), addresses("play." + ZONE));
+    assertPrints("\"changed\": false", runAnsible(home, "value=192.0.2.2,192.0.2.3"));
+
+    assertPrints("\"changed\": true", runAnsible(home, "state=absent"));
+    assertEquals(Rcode.NXDOMAIN, node.rcode("play." + ZONE));
+    assertPrints("\"changed\": false", runAnsible(home, "state=absent"));
+  }
+
+  /// Runs the nsupdate module, which has to find the zone of the record by itself.
+  private static Program.Result runAnsible(Path home, String state) throws Exception {
+    var options =
+        "server=%s port=%d key_name=ansible key_algorithm=hmac-sha256 key_secret=%s record=play.%s %s"
+            .formatted(node.address(), node.dns().getPort(), SECRET, ZONE, state);
+    var command =
+        List.of(
+            "LC_ALL=C.UTF-8",
+            "ANSIBLE_HOME=" + home,
+            "ANSIBLE_REMOTE_TMP=" + home,
+            ANSIBLE.path(),
+            "localhost",
+            "--connection=local",
+            "--module-name=community.general.nsupdate",
+            "--args=" + options);
+    return new Program("env", "coreutils").run(home, command);
+  }
+
+  private static void assertPrints(String expected, Program.Result result) throws IOException {
+    assertTrue(result.mustSucceed().contains(expected), result.text());
+  }
+
+  private static List<String> addresses(String owner) throws IOException {
+    return node.query(owner, Type.A).orElseThrow().stream().sorted().toList();
   }
 
   @Test
