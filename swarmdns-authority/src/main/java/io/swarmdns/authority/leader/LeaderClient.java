@@ -31,15 +31,15 @@ import org.jspecify.annotations.Nullable;
 
 /// Sends edits from any node to the current leader. If there is no leader, the client waits for up
 /// to two seconds, which is longer than an election takes, and then rejects the edit. If a leader
-/// fails and leaves the outcome unknown, the client retries; the request ID makes the retry safe.
-/// Thread-safe.
+/// fails and leaves the outcome unknown, or another leader is elected meanwhile, the client
+/// retries; the request ID makes the retry safe. Thread-safe.
 public final class LeaderClient {
   /// How long to wait for a leader before a request is rejected.
   static final Duration NO_LEADER_TIMEOUT = Duration.ofMillis(1_900);
 
   /// The total time allowed for an edit, including retries. After this time the outcome is reported
   /// as unknown.
-  private static final Duration EDIT_TIMEOUT = Duration.ofSeconds(10);
+  public static final Duration EDIT_TIMEOUT = Duration.ofSeconds(10);
 
   /// How long to wait for the leader's reply before retrying with the same leader or a new one.
   private static final Duration TRY_TIMEOUT = Duration.ofMillis(2_500);
@@ -57,7 +57,9 @@ public final class LeaderClient {
   static final Duration UPLOAD_TRY_TIMEOUT = Duration.ofHours(2);
 
   private static final long RETRY_MILLIS = 50;
-  private static final long POLL_MILLIS = 250;
+
+  /// Bounds the delay between the end of an election and the retry at the new leader.
+  private static final long POLL_MILLIS = 25;
 
   private final String self;
   private final Supplier<Optional<String>> currentLeader;
@@ -145,6 +147,10 @@ public final class LeaderClient {
     this.timer = timer;
     this.sender = sender;
     this.nanos = nanos;
+  }
+
+  private boolean isMember() {
+    return localLeader.isPresent();
   }
 
   private void scheduleTimeoutCheck() {
@@ -305,6 +311,12 @@ public final class LeaderClient {
     CompletableFuture<EditOutcome> call();
   }
 
+  /// A request that was sent to another node.
+  ///
+  /// @param knownLeader the leader according to this node's log at that time; differs from
+  ///   `receiver` after a redirect
+  private record Try(String receiver, String knownLeader, CompletableFuture<EditOutcome> answer) {}
+
   /// The state of one request, across all retries, until its outcome is known.
   private final class Attempt {
     private final CompletableFuture<EditOutcome> outcome = new CompletableFuture<>();
@@ -323,7 +335,7 @@ public final class LeaderClient {
     /// Whether it is possible that a leader has started to process the request.
     private boolean maybeStarted;
 
-    private volatile @Nullable CompletableFuture<EditOutcome> currentTry;
+    private volatile @Nullable Try currentTry;
     private volatile long tryStartNanos;
 
     Attempt(Duration timeout, Duration tryTimeout, Local local, Remote remote) {
@@ -341,7 +353,8 @@ public final class LeaderClient {
     }
 
     private void send() {
-      String leader = leaderHint.isEmpty() ? currentLeader.get().orElse("") : leaderHint;
+      String known = leaderHint.isEmpty() || isMember() ? currentLeader.get().orElse("") : "";
+      String leader = leaderHint.isEmpty() ? known : leaderHint;
       leaderHint = "";
       if (leader.isEmpty()) {
         retry("there is currently no leader");
@@ -366,19 +379,34 @@ public final class LeaderClient {
         outcome.complete(maybeStarted ? new EditOutcome.Unknown(reason) : noLeader(reason));
         return;
       }
-      currentTry = answer;
+      currentTry = new Try(leader, known, answer);
       inFlight.add(this);
       scheduleTimeoutCheck();
       var _ = answer.whenComplete(this::onResult);
     }
 
-    /// Abandons the current attempt if it has timed out. The leader might be hung or suspended, or
-    /// cut off by a network partition that it has not detected yet.
+    /// Abandons the current attempt if it has timed out, or if another leader has been elected. The
+    /// leader might be hung or suspended, or cut off by a network partition that it has not
+    /// detected yet.
     void checkTimeout() {
-      var answer = currentTry;
-      if (answer != null && nanos.getAsLong() - tryStartNanos > tryTimeout.toNanos()) {
-        answer.complete(new EditOutcome.Unknown("the leader did not reply in time"));
+      var sent = currentTry;
+      if (sent == null) {
+        return;
       }
+      if (nanos.getAsLong() - tryStartNanos > tryTimeout.toNanos()) {
+        sent.answer().complete(new EditOutcome.Unknown("the leader did not reply in time"));
+      } else if (hasNewLeader(sent)) {
+        sent.answer().complete(new EditOutcome.Unknown("the leader has changed"));
+      }
+    }
+
+    /// A member's log names another leader only in a higher term.
+    private boolean hasNewLeader(Try sent) {
+      return isMember()
+          && currentLeader
+              .get()
+              .filter(now -> !now.equals(sent.receiver()) && !now.equals(sent.knownLeader()))
+              .isPresent();
     }
 
     private void onResult(@Nullable EditOutcome result, @Nullable Throwable failure) {

@@ -35,6 +35,7 @@ final class UploadStream implements ClientResponseObserver<UploadRequest, Submit
       PeerGrpc.PeerStub stub, SubmitRequest header, SpoolFile stream) {
     var upload = new UploadStream();
     stub.upload(upload);
+    var _ = upload.outcome.thenRun(upload::wake);
     Thread.ofVirtual().name("upload").start(() -> upload.sendAll(header, stream));
     return upload.outcome;
   }
@@ -51,6 +52,8 @@ final class UploadStream implements ClientResponseObserver<UploadRequest, Submit
           piece.length > 0;
           piece = in.readNBytes(CHUNK_BYTES)) {
         if (!awaitReady(to)) {
+          to.cancel(
+              "the upload has ended early", null); // lets the leader discard what it has received
           return;
         }
         to.onNext(
@@ -88,21 +91,16 @@ final class UploadStream implements ClientResponseObserver<UploadRequest, Submit
 
   @Override
   public void onNext(SubmitReply reply) {
-    end(SubmitReplies.of(reply));
+    outcome.complete(SubmitReplies.of(reply));
   }
 
   @Override
   public void onError(Throwable failure) {
-    end(new EditOutcome.Unknown(ExceptionText.of(failure)));
+    outcome.complete(new EditOutcome.Unknown(ExceptionText.of(failure)));
   }
 
   @Override
   public void onCompleted() {
-    end(new EditOutcome.Unknown("the leader ended the call without a reply"));
-  }
-
-  private void end(EditOutcome result) {
-    outcome.complete(result);
-    wake();
+    outcome.complete(new EditOutcome.Unknown("the leader ended the call without a reply"));
   }
 }

@@ -3,6 +3,7 @@ package io.swarmdns.authority.leader;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.Status;
@@ -18,24 +19,32 @@ import io.swarmdns.authority.memory.MemoryMonitor;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
+import io.swarmdns.authority.state.SpoolFile;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.NumberedReply;
 import io.swarmdns.proto.PeerGrpc;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.ReplyBatch;
 import io.swarmdns.proto.SubmitBatch;
+import io.swarmdns.proto.SubmitReply;
 import io.swarmdns.proto.SubmitRequest;
+import io.swarmdns.proto.UploadRequest;
 import io.swarmdns.raft.log.LogHealth;
 import io.swarmdns.raft.log.LogListener;
 import io.swarmdns.raft.log.LogRole;
 import io.swarmdns.raft.log.LogStatus;
 import io.swarmdns.raft.log.StubLog;
+import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneValidator;
+import java.io.ByteArrayOutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -43,13 +52,16 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// Tests [LeaderClient] on a follower, against a leader with scripted replies.
 final class LeaderClientTest {
@@ -60,6 +72,10 @@ final class LeaderClientTest {
           ZoneMessages.refused(Refused.Kind.OVERLOADED, Optional.empty(), "much to do"));
   private static final EditOutcome FAILED = new EditOutcome.Unknown("the stream breaks");
 
+  private static final EditOutcome SILENCE = new EditOutcome.Unknown("the leader is frozen");
+
+  private final FollowerLog log = new FollowerLog("b.1");
+  private final Semaphore unanswered = new Semaphore(0);
   private final ScriptedLeader script = new ScriptedLeader();
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
   private final ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
@@ -68,9 +84,36 @@ final class LeaderClientTest {
   private LeaderClient client;
 
   /// Replies to each changeset with the next scripted outcome. [EditOutcome.Unknown] makes the
-  /// stream fail instead.
-  private static final class ScriptedLeader extends PeerGrpc.PeerImplBase {
+  /// stream fail instead, except for [#SILENCE].
+  private final class ScriptedLeader extends PeerGrpc.PeerImplBase {
     final ConcurrentLinkedQueue<EditOutcome> outcomes = new ConcurrentLinkedQueue<>();
+    final List<String> uploads = new CopyOnWriteArrayList<>();
+
+    @Override
+    public StreamObserver<UploadRequest> upload(StreamObserver<SubmitReply> reply) {
+      var received = new ByteArrayOutputStream();
+      return new StreamObserver<>() {
+        @Override
+        public void onNext(UploadRequest part) {
+          received.writeBytes(part.getStream().toByteArray());
+        }
+
+        @Override
+        public void onError(Throwable failure) {}
+
+        @Override
+        public void onCompleted() {
+          uploads.add(received.toString(StandardCharsets.UTF_8));
+          var outcome = outcomes.remove();
+          if (outcome.equals(SILENCE)) {
+            unanswered.release();
+          } else {
+            reply.onNext(SubmitReplies.of(outcome));
+            reply.onCompleted();
+          }
+        }
+      };
+    }
 
     @Override
     public StreamObserver<SubmitBatch> submit(StreamObserver<ReplyBatch> replies) {
@@ -79,6 +122,10 @@ final class LeaderClientTest {
         public void onNext(SubmitBatch batch) {
           for (var submit : batch.getSubmitsList()) {
             var outcome = outcomes.remove();
+            if (outcome.equals(SILENCE)) {
+              unanswered.release();
+              continue;
+            }
             if (outcome.equals(FAILED)) {
               replies.onError(Status.UNAVAILABLE.asRuntimeException());
               return;
@@ -119,8 +166,8 @@ final class LeaderClientTest {
     client = follower();
   }
 
+  /// The client's clock stands still, so no timeout can cause a retry.
   private LeaderClient follower() {
-    var log = new FollowerLog("b.1");
     var hasher = new NameHash(5);
     var store = new ZoneStore(hasher, ZoneValidator.NONE);
     var own = new ProposedVersions(store);
@@ -141,9 +188,10 @@ final class LeaderClientTest {
         log,
         here,
         uploader,
-        name -> Optional.of(name).filter("b"::equals).map(_ -> PeerGrpc.newStub(channel)),
+        _ -> Optional.of(PeerGrpc.newStub(channel)),
         timer,
-        workers);
+        workers,
+        () -> 0);
   }
 
   @AfterEach
@@ -184,9 +232,44 @@ final class LeaderClientTest {
     assertEquals(DONE, outcome(toItself, nobody, DONE));
   }
 
+  @Test
+  void anEditIsRetriedAsSoonAsAnotherLeaderIsKnown() throws Exception {
+    script.outcomes.addAll(List.of(SILENCE, DONE));
+    var outcome = client.submit(SubmitRequest.getDefaultInstance());
+    unanswered.acquire();
+    log.leader = "c.1";
+    assertEquals(DONE, outcome.get(TIMEOUT_SECONDS, TimeUnit.SECONDS));
+  }
+
+  @Test
+  void anUploadIsRepeatedInFullForAnotherLeader(@TempDir Path directory) throws Exception {
+    script.outcomes.addAll(List.of(SILENCE, DONE));
+    try (var zone = SpoolFile.in(directory)) {
+      zone.append(ByteString.copyFromUtf8("the zone"));
+      var outcome = client.upload(SubmitRequest.getDefaultInstance(), zone, Optional.empty());
+      unanswered.acquire();
+      log.leader = "c.1";
+      assertEquals(DONE, outcome.get(TIMEOUT_SECONDS, TimeUnit.SECONDS));
+    }
+    assertEquals(List.of("the zone", "the zone"), script.uploads);
+  }
+
+  @Test
+  void aRedirectedEditStaysWithTheLeaderThatThisNodeLearnsAboutLater() throws Exception {
+    script.outcomes.addAll(List.of(new EditOutcome.NotLeader(Optional.of("c.1")), SILENCE, DONE));
+    var outcome = client.submit(SubmitRequest.getDefaultInstance());
+    unanswered.acquire();
+    for (var known : List.of("b.1", "c.1")) {
+      log.leader = known;
+      Poll.throughout(Duration.ofMillis(200), "the edit waits", () -> !outcome.isDone());
+    }
+    log.leader = "d.1";
+    assertEquals(DONE, outcome.get(TIMEOUT_SECONDS, TimeUnit.SECONDS));
+  }
+
   /// The log of a follower.
   private static final class FollowerLog extends StubLog {
-    private final String leader;
+    private volatile String leader;
 
     FollowerLog(String leader) {
       this.leader = leader;
