@@ -91,7 +91,7 @@ public final class TestGroup implements AutoCloseable {
             state,
             log,
             leader,
-            new LiveWaits(board, () -> Map.copyOf(liveNodes)),
+            new LiveWaits("", board, () -> Map.copyOf(liveNodes)),
             board,
             new EditPreview(parser, state, store),
             () -> false,

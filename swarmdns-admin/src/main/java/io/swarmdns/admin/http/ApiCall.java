@@ -3,6 +3,7 @@ package io.swarmdns.admin.http;
 import io.swarmdns.admin.rpc.AdminChannel;
 import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.authority.acl.ApiKeyScope;
+import io.swarmdns.authority.live.ResponseBudget;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.proto.AdminGrpc;
@@ -39,6 +40,7 @@ public final class ApiCall implements AutoCloseable {
   private final ApiKey key;
   private final ApiKeyScope scope;
   private final Server server;
+  private final ResponseBudget budget;
   private int reservedBytes;
   private @Nullable ZoneId zone;
 
@@ -47,7 +49,8 @@ public final class ApiCall implements AutoCloseable {
   /// @param bodyBytes limits the memory used by large request bodies
   record Server(ClusterContext cluster, AdminChannel admin, Semaphore bodyBytes) {}
 
-  ApiCall(WebExchange exchange, Route route, ApiKey key, Server server) {
+  ApiCall(WebExchange exchange, Route route, ApiKey key, Server server, ResponseBudget budget) {
+    this.budget = budget;
     this.exchange = exchange;
     this.route = route;
     this.key = key;
@@ -58,11 +61,15 @@ public final class ApiCall implements AutoCloseable {
   /// Returns this request with an API key attached. Intended for routes that authenticate the
   /// client themselves and do not read the body.
   public ApiCall withKey(ApiKey shown) {
-    return new ApiCall(exchange, route, shown, server);
+    return new ApiCall(exchange, route, shown, server, budget);
   }
 
   public WebExchange exchange() {
     return exchange;
+  }
+
+  ResponseBudget budget() {
+    return budget;
   }
 
   public Route route() {

@@ -33,12 +33,12 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 
-/// Submits zone changes for an HTTP request, and waits up to two seconds until every live node
-/// serves them. The wait matters for ACME challenges, because a certificate authority may query any
-/// node.
+/// Submits zone changes for an HTTP request, and waits within the request's [ResponseBudget] until
+/// every live node serves them. The wait matters for ACME challenges, because a certificate
+/// authority may query any node.
 public record ApiEditSubmitter(ApiCall call) {
 
-  private static final int LIVE_MILLIS = 2_000;
+  private static final int SETTINGS_WAIT_MILLIS = 2_000;
 
   /// Supplies the contents of a zone file in chunks.
   @FunctionalInterface
@@ -75,7 +75,7 @@ public record ApiEditSubmitter(ApiCall call) {
   /// changed settings, because a node of the zone's placement group handles that step.
   public void awaitSettings() throws InterruptedException {
     var root = call.cluster().rootGroup();
-    var _ = root.waits().awaitAll(root.state().visibleIndex(), LIVE_MILLIS);
+    var _ = root.waits().awaitAll(root.state().visibleIndex(), SETTINGS_WAIT_MILLIS);
   }
 
   public Iterator<PlanPiece> plan(Changeset.Builder changeset) {
@@ -113,7 +113,8 @@ public record ApiEditSubmitter(ApiCall call) {
     return EditRequest.newBuilder()
         .setChangeset(changeset)
         .setWait(Wait.LIVE)
-        .setWaitMillis(LIVE_MILLIS)
+        .setWaitMillis(budgetMillis())
+        .setWaitIsBudget(true)
         .build();
   }
 
@@ -142,7 +143,12 @@ public record ApiEditSubmitter(ApiCall call) {
             CallOptions.DEFAULT);
     var part =
         ImportRequest.newBuilder()
-            .setHeader(header.setRequestId(newId()).setWait(Wait.LIVE).setWaitMillis(LIVE_MILLIS));
+            .setHeader(
+                header
+                    .setRequestId(newId())
+                    .setWait(Wait.LIVE)
+                    .setWaitMillis(budgetMillis())
+                    .setWaitIsBudget(true));
     try {
       while (upload.write(part.build())) {
         if (part.setText(ByteString.copyFrom(text.next())).getText().isEmpty()) {
@@ -158,6 +164,12 @@ public record ApiEditSubmitter(ApiCall call) {
     } catch (StatusException e) {
       throw ApiException.of(e.getStatus());
     }
+  }
+
+  /// A holder of version 0.3.0 waits this long after the commit, so the minimum is applied here
+  /// too.
+  private int budgetMillis() {
+    return (int) call.budget().finalWaitMillis();
   }
 
   private ByteString newId() {

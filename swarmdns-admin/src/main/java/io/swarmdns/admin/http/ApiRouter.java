@@ -3,6 +3,7 @@ package io.swarmdns.admin.http;
 import io.grpc.Context;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.rpc.AdminChannel;
+import io.swarmdns.authority.live.ResponseBudget;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.proto.ApiKey;
 import io.swarmdns.transport.http.WebExchange;
@@ -72,6 +73,7 @@ public final class ApiRouter implements WebServer.Handler {
   }
 
   private void dispatch(WebExchange exchange) throws IOException, InterruptedException {
+    var budget = ResponseBudget.start();
     cors.apply(exchange);
     if (exchange.method().equals("OPTIONS")) {
       answerPreflight(exchange);
@@ -82,7 +84,7 @@ public final class ApiRouter implements WebServer.Handler {
         route.requiredScope() == Route.RequiredScope.NONE
             ? ApiKey.getDefaultInstance()
             : authenticator.authenticate(secret(exchange), exchange.client());
-    try (var call = new ApiCall(exchange, route, key, server)) {
+    try (var call = new ApiCall(exchange, route, key, server, budget)) {
       boolean reaches =
           switch (route.requiredScope()) {
             case NONE, RECORDS -> true;

@@ -1,6 +1,7 @@
 package io.swarmdns.authority.notify;
 
 import io.swarmdns.authority.jobs.JobScheduler;
+import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.zone.name.ZoneId;
@@ -120,7 +121,8 @@ final class NotifyTrigger {
   }
 
   private void publishWhenLive(List<ChangedZone> zones) {
-    var live = group.waits().await(group.state().position().index(), _ -> {});
+    var live =
+        group.waits().await(group.state().position().index(), LiveWaits.Awaited.ALL_LIVE, _ -> {});
     scheduler.executeAfter(LIVE_TIMEOUT, () -> group.waits().expire(live, ""));
     synchronized (this) {
       last =

@@ -85,7 +85,7 @@ final class SingleNodeGroup {
         state,
         log,
         leader,
-        new LiveWaits(board, Map::of),
+        new LiveWaits("", board, Map::of),
         board,
         new EditPreview(parser, state, store),
         () -> false,

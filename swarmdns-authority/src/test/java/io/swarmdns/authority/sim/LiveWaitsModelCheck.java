@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.proto.AppliedReport;
+import io.swarmdns.proto.LiveOutcome;
 import io.swarmdns.proto.NodeLive;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -32,7 +33,7 @@ final class LiveWaitsModelCheck {
   private final boolean isLong;
   private final ProgressTracker tracker = new ProgressTracker();
   private final Map<String, String> enrolled = new TreeMap<>();
-  private final LiveWaits waits = new LiveWaits(tracker, () -> enrolled);
+  private final LiveWaits waits = new LiveWaits("", tracker, () -> enrolled);
   private final Map<String, AppliedReport> reports = new TreeMap<>();
   private final TreeMap<Long, ByteString> digests = new TreeMap<>();
   private final Set<String> diverged = new TreeSet<>();
@@ -43,8 +44,7 @@ final class LiveWaitsModelCheck {
   /// A pending wait for a log index.
   ///
   /// @param reported the nodes that have been reported as live, in order
-  private record Wait(
-      long index, List<String> reported, CompletableFuture<List<NodeLive>> outcome) {}
+  private record Wait(long index, List<String> reported, CompletableFuture<LiveOutcome> outcome) {}
 
   /// @param isLong whether to apply more entries than the tracker keeps digests for
   LiveWaitsModelCheck(long seed, boolean isLong) {
@@ -167,6 +167,7 @@ final class LiveWaitsModelCheck {
             heard,
             waits.await(
                 index,
+                LiveWaits.Awaited.ALL_LIVE,
                 live -> {
                   if (!live.getLive() || !live.getReason().isEmpty()) {
                     throw new InvariantViolation(
@@ -228,7 +229,7 @@ final class LiveWaitsModelCheck {
       expected.add(
           NodeLive.newBuilder().setNode(node).setLive(live).setReason(live ? "" : why).build());
     });
-    require(wait.outcome().join().equals(expected), "wrong outcome of a wait");
+    require(wait.outcome().join().getNodesList().equals(expected), "wrong outcome of a wait");
   }
 
   /// Records enough local digests to evict the oldest, then checks peer reports around the eviction

@@ -18,6 +18,7 @@ import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.proto.AppliedReport;
 import io.swarmdns.proto.HistoryRecord;
+import io.swarmdns.proto.LiveOutcome;
 import io.swarmdns.proto.NodeLive;
 import io.swarmdns.proto.SwarmProgress;
 import io.swarmdns.proto.UploadPart;
@@ -148,7 +149,7 @@ final class SimNode {
               faults.at(EditorFaults.Stage.ENTRY_FORMAT);
               return FeatureLevel.CURRENT;
             });
-    waits = new LiveWaits(tracker, this::liveNodes);
+    waits = new LiveWaits(machine.name(), tracker, this::liveNodes);
     var judged =
         new MembershipCheckingLog(
             log, peerId, state::settings, gossip, machine.clock(), machine.clock().millis());
@@ -450,9 +451,9 @@ final class SimNode {
   ///
   /// @param progress called for each node once it has applied the entry
   CompletableFuture<List<NodeLive>> live(long index, long microsMax, Consumer<NodeLive> progress) {
-    var outcome = waits.await(index, progress);
+    var outcome = waits.await(index, LiveWaits.Awaited.ALL_LIVE, progress);
     process.after(microsMax, () -> waits.expire(outcome, "timed out"));
-    return outcome;
+    return outcome.thenApply(LiveOutcome::getNodesList);
   }
 
   private void onSubmit(ClusterMessage.Submit submit) {

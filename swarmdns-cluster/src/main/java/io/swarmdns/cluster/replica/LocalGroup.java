@@ -298,7 +298,9 @@ public final class LocalGroup implements AutoCloseable {
         });
     started =
         new Started(
-            peers, settingsWriter, new LiveWaits(group.board(), () -> peers.liveNodes(number())));
+            peers,
+            settingsWriter,
+            new LiveWaits(node, group.board(), () -> peers.liveNodes(number())));
   }
 
   /// Runs the periodic checks. One thread calls this a few times a second.

@@ -97,7 +97,11 @@ public record DnsRequestHandler(
     ANSWERED,
     /// No response should be sent.
     UNANSWERED,
-    /// This node cannot handle the request.
+    /// The message is left to the query engine, which rejects it.
+    MALFORMED,
+    /// An UPDATE has met a move of its zone. Nothing was applied or sent, so the caller repeats it.
+    MOVING,
+    /// The response is incomplete.
     FAILED
   }
 
@@ -200,7 +204,7 @@ public record DnsRequestHandler(
   private Outcome handleMalformed(byte[] message, ClientAddress client, XfrSink sink)
       throws InterruptedException {
     if (!DnsRequest.isUpdate(message)) {
-      return Outcome.FAILED;
+      return Outcome.MALFORMED;
     }
     metrics.countUpdate(Rcode.FORMERR);
     REFUSAL_LOG.warn(
@@ -258,18 +262,22 @@ public record DnsRequestHandler(
         yield Outcome.ANSWERED;
       }
       case UPDATE -> {
-        int rcode =
+        var rcode =
             handleUpdate(
                 () -> requestedZone(request, client, requester),
                 new UpdateHandler.UpdateRequest(plain, asReceived, requester));
-        sink.send(request.response(rcode));
+        if (rcode.isEmpty()) {
+          yield Outcome.MOVING;
+        }
+        sink.send(request.response(rcode.getAsInt()));
         yield Outcome.ANSWERED;
       }
       case AXFR, IXFR -> handleTransfer(request, client, requester, sink);
     };
   }
 
-  private int handleUpdate(
+  /// @return the RCODE, or empty if the UPDATE will be repeated
+  private OptionalInt handleUpdate(
       Supplier<RequestedZone> resolve, UpdateHandler.UpdateRequest updateRequest)
       throws InterruptedException {
     RequestedZone zone;
@@ -279,6 +287,9 @@ public record DnsRequestHandler(
       zone = resolve.get();
       result = updates.handle(updateRequest, zone);
     } while (result.equals(UpdateHandler.OUTDATED) && ++attempts < UPDATE_ATTEMPTS_MAX);
+    if (result.mayBeMoving() && updateRequest.asReceived().repeatsIfMoving()) {
+      return OptionalInt.empty();
+    }
     metrics.countUpdate(result.rcode());
     if (!result.reason().isEmpty()) { // applied updates are logged by the audit logger
       logUnappliedUpdate(
@@ -286,7 +297,7 @@ public record DnsRequestHandler(
           updateRequest.requester(),
           new UpdateHandler.Result(result.rcode(), result.reason() + zone.hiddenNote()));
     }
-    return result.rcode();
+    return OptionalInt.of(result.rcode());
   }
 
   /// Logs an UPDATE that made no change. Rejections of unsigned requests are rate-limited, because

@@ -4,8 +4,8 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.swarmdns.authority.leader.NodePermissions;
+import io.swarmdns.authority.live.ResponseBudget;
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.cluster.request.DnsRequestHandler.Outcome;
 import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.peer.channel.ResponseStream;
 import io.swarmdns.peer.identity.CertifiedSubject;
@@ -16,6 +16,7 @@ import io.swarmdns.proto.ResponseOptions;
 import io.swarmdns.transport.core.ClientAddress;
 import io.swarmdns.zone.answer.Batch.Transport;
 import io.swarmdns.zone.store.Zone;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -42,10 +43,14 @@ public final class ForwardedRequestService extends RequestsGrpc.RequestsImplBase
   }
 
   private static ClientMessage message(RelayedQuery query, ClientAddress client) {
-    byte[] bytes = query.getMessage().toByteArray();
-    return query.getNonce() == 0 // older versions send no nonce
-        ? new ClientMessage(bytes, client)
-        : new ClientMessage(bytes, client, query.getNonce());
+    var fresh = new ClientMessage(query.getMessage().toByteArray(), client);
+    // Older versions send no nonce, or no budget.
+    long nonce = query.getNonce() == 0 ? fresh.nonce() : query.getNonce();
+    var budget =
+        query.hasBudgetMillis()
+            ? ResponseBudget.remaining(Duration.ofMillis(query.getBudgetMillis()))
+            : fresh.budget();
+    return new ClientMessage(fresh.bytes(), client, nonce, budget, query.getRepeatsIfMoving());
   }
 
   /// Returns the request with the addresses to use for views and ACL checks. Addresses that a
@@ -101,10 +106,10 @@ public final class ForwardedRequestService extends RequestsGrpc.RequestsImplBase
                             .build());
                     return true;
                   });
-      if (end == Outcome.FAILED) {
-        responses.fail(Status.UNAVAILABLE);
-      } else {
-        responses.complete();
+      switch (end) {
+        case ANSWERED, UNANSWERED -> responses.complete();
+        case MALFORMED, FAILED -> responses.fail(Status.UNAVAILABLE);
+        case MOVING -> responses.fail(Status.ABORTED);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -1,12 +1,14 @@
 package io.swarmdns.cluster.request;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.xfrout.XfrSink;
 import io.swarmdns.cluster.request.DnsRequestHandler.Outcome;
 import io.swarmdns.system.RateLimitedLogger;
 import io.swarmdns.transport.core.DeferredQuery;
 import io.swarmdns.transport.core.Relay;
 import io.swarmdns.zone.answer.Batch.Transport;
+import io.swarmdns.zone.name.Rcode;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -21,16 +23,22 @@ import org.slf4j.LoggerFactory;
 /// on a virtual thread, and is handled locally or forwarded to a node that holds the zone. Ordinary
 /// queries that only need relaying are passed on unchanged.
 public final class RequestDispatcher implements Relay {
-  /// The maximum number of concurrent requests. A transfer uses a few hundred kilobytes of memory.
+  /// The maximum number of concurrent UPDATEs, and that of all other requests. A transfer uses a
+  /// few hundred kilobytes of memory.
   private static final int CONCURRENT_MAX = 400;
 
+  private static final Duration MOVE_POLL = Duration.ofMillis(50);
   private static final Duration HOLD_MAX = Duration.ofSeconds(20);
 
   private static final RateLimitedLogger LOG =
       new RateLimitedLogger(LoggerFactory.getLogger(RequestDispatcher.class));
 
   private final Relay queries;
-  private final Semaphore permits = new Semaphore(CONCURRENT_MAX);
+
+  /// UPDATEs wait for commits, so they have their own limit and cannot starve signed queries.
+  private final Semaphore updatePermits = new Semaphore(CONCURRENT_MAX);
+
+  private final Semaphore otherPermits = new Semaphore(CONCURRENT_MAX);
 
   /// The future responses to the UDP updates that are in progress, by fingerprint.
   private final Map<ByteString, CompletableFuture<byte[]>> updatesInProgress =
@@ -86,11 +94,12 @@ public final class RequestDispatcher implements Relay {
   @Override
   public void handleRequest(DeferredQuery exchange) {
     var now = handlers;
+    var permits = DnsRequest.isUpdate(exchange.query()) ? updatePermits : otherPermits;
     if (!permits.tryAcquire()) {
       if (now != null) {
         now.local().metrics().countOverloaded();
       }
-      exchange.failed();
+      failTemporarily(exchange);
       return;
     }
     Thread.ofVirtual()
@@ -105,14 +114,14 @@ public final class RequestDispatcher implements Relay {
   }
 
   private void dispatch(DeferredQuery exchange) {
+    var message = new ClientMessage(exchange.query(), exchange.client());
     try {
       var now =
           opened.await(holdUntilNanos - System.nanoTime(), TimeUnit.NANOSECONDS) ? handlers : null;
       if (now == null) {
-        exchange.failed();
+        failTemporarily(exchange);
         return;
       }
-      var message = new ClientMessage(exchange.query(), exchange.client());
       if (exchange.client().transport() == Transport.UDP) {
         var only = new SingleMessageSink();
         complete(exchange, dispatchDatagram(now, message, only), only);
@@ -121,10 +130,10 @@ public final class RequestDispatcher implements Relay {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      exchange.failed();
+      failTemporarily(exchange);
     } catch (RuntimeException | Error e) {
       LOG.warn("unexpected error while handling a DNS request", e);
-      exchange.failed();
+      failTemporarily(exchange);
     }
   }
 
@@ -150,21 +159,47 @@ public final class RequestDispatcher implements Relay {
     }
   }
 
+  /// Repeats an UPDATE while its zone moves to another placement group. Each attempt has the same
+  /// request ID.
   private static Outcome dispatch(Handlers handlers, ClientMessage message, XfrSink sink)
       throws InterruptedException {
-    for (var node : handlers.forwarder().targets(handlers.local().route(message))) {
-      var end = handlers.forwarder().forward(node, message, sink);
-      if (end.isPresent()) {
-        return end.get();
+    long endNanos = System.nanoTime() + LeaderClient.EDIT_TIMEOUT.toNanos();
+    while (System.nanoTime() - endNanos < 0) {
+      var outcome = attempt(handlers, message, sink);
+      if (outcome != Outcome.MOVING) {
+        return outcome;
       }
+      Thread.sleep(MOVE_POLL);
     }
-    return handlers.local().handle(message, sink);
+    return attempt(handlers, message.lastAttempt(), sink);
+  }
+
+  private static Outcome attempt(Handlers handlers, ClientMessage message, XfrSink sink)
+      throws InterruptedException {
+    var zone = handlers.local().route(message);
+    var holders = handlers.forwarder().targets(zone);
+    var forwarded = handlers.forwarder().forward(holders, message, sink);
+    if (forwarded.isPresent()) {
+      return forwarded.get();
+    }
+    // Waiting for a move does not help if the holders are unreachable.
+    boolean isLocal = holders.isEmpty() && zone.filter(it -> it.held() != null).isPresent();
+    return handlers.local().handle(isLocal ? message : message.lastAttempt(), sink);
+  }
+
+  /// Responds with SERVFAIL. The query engine's errors, REFUSED and NOTAUTH, would tell the client
+  /// that its grant or its key is wrong.
+  private static void failTemporarily(DeferredQuery exchange) {
+    DnsRequest.parse(exchange.query())
+        .ifPresentOrElse(
+            request -> exchange.answered(request.response(Rcode.SERVFAIL)), exchange::failed);
   }
 
   private static void complete(
       DeferredQuery exchange, Outcome end, @Nullable SingleMessageSink only) {
     switch (end) {
-      case FAILED -> exchange.failed();
+      case MALFORMED -> exchange.failed();
+      case FAILED, MOVING -> failTemporarily(exchange);
       case UNANSWERED -> exchange.unanswered();
       case ANSWERED -> {
         if (only == null) {

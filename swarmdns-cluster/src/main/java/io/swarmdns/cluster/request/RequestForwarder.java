@@ -4,8 +4,10 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.Context;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
+import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.xfrout.XfrSink;
 import io.swarmdns.cluster.replica.HolderChannels;
 import io.swarmdns.cluster.request.DnsRequestHandler.Outcome;
@@ -14,6 +16,7 @@ import io.swarmdns.proto.RequestsGrpc;
 import io.swarmdns.zone.store.Freshness;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.Zone;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,6 +24,9 @@ import java.util.Optional;
 ///
 /// @param zones the table of all zones that are known to this node
 public record RequestForwarder(ServedZones zones, HolderChannels holders) {
+  /// Longer than a holder's own attempts to commit an UPDATE. A transfer has no timeout, because
+  /// its duration depends on the zone and on the client.
+  private static final Duration UPDATE_TIMEOUT = LeaderClient.EDIT_TIMEOUT.plusSeconds(2);
 
   /// Returns the nodes to which a request should be forwarded, because this node does not hold the
   /// zone or its copy may be outdated. The list is empty if the request should be handled locally.
@@ -39,17 +45,42 @@ public record RequestForwarder(ServedZones zones, HolderChannels holders) {
         .orElse(List.of());
   }
 
-  /// Forwards a request to one node, and passes the response to `sink`. Blocks.
+  /// Forwards a request to the first of the nodes that accepts it, and passes the response to
+  /// `sink`. Blocks.
   ///
-  /// @return the outcome, or empty if the call failed before any response, so that another node can
-  ///   be tried
-  Optional<Outcome> forward(Channel node, ClientMessage message, XfrSink sink)
+  /// @return empty if no node has responded
+  Optional<Outcome> forward(List<Channel> nodes, ClientMessage message, XfrSink sink)
+      throws InterruptedException {
+    var attempt = message;
+    for (var node : nodes) {
+      try {
+        return Optional.of(forward(node, attempt, sink));
+      } catch (StatusRuntimeException e) {
+        var code = e.getStatus().getCode();
+        if (code == Status.Code.ABORTED && attempt.repeatsIfMoving()) {
+          return Optional.of(Outcome.MOVING);
+        }
+        if (code == Status.Code.DEADLINE_EXCEEDED) {
+          break; // The client has given up, and may have sent later changes.
+        }
+        // The failed node may have applied the request, and another group would not recognize its
+        // ID.
+        attempt = message.lastAttempt();
+      }
+    }
+    return Optional.empty();
+  }
+
+  /// @throws StatusRuntimeException if the call has failed before any response
+  private Outcome forward(Channel node, ClientMessage message, XfrSink sink)
       throws InterruptedException {
     var client = message.client();
     var query =
         RelayedQuery.newBuilder()
             .setMessage(UnsafeByteOperations.unsafeWrap(message.bytes()))
             .setNonce(message.nonce())
+            .setBudgetMillis(message.budget().leftMillis())
+            .setRepeatsIfMoving(message.repeatsIfMoving())
             .setClientHigh(client.high())
             .setClientLow(client.low())
             .setClientPort(client.port())
@@ -58,22 +89,29 @@ public record RequestForwarder(ServedZones zones, HolderChannels holders) {
             .setRegion(zones.steering().region())
             .setWay(RelayedQuery.Way.valueOf(client.transport().name()));
     client.options().ifPresent(query::setOptions);
+    var options =
+        DnsRequest.isUpdate(message.bytes())
+            ? CallOptions.DEFAULT.withDeadlineAfter(UPDATE_TIMEOUT)
+            : CallOptions.DEFAULT;
     boolean answered = false;
     var call = Context.current().withCancellation();
     var outside = call.attach();
     try {
       var answers =
           ClientCalls.blockingServerStreamingCall(
-              node, RequestsGrpc.getAnswerMethod(), CallOptions.DEFAULT, query.build());
+              node, RequestsGrpc.getAnswerMethod(), options, query.build());
       while (answers.hasNext()) {
         answered = true;
         if (!sink.send(answers.next().getMessage().toByteArray())) {
           break;
         }
       }
-      return Optional.of(answered ? Outcome.ANSWERED : Outcome.UNANSWERED);
+      return answered ? Outcome.ANSWERED : Outcome.UNANSWERED;
     } catch (StatusRuntimeException e) {
-      return answered ? Optional.of(Outcome.FAILED) : Optional.empty();
+      if (answered) {
+        return Outcome.FAILED;
+      }
+      throw e;
     } finally {
       call.detach(outside);
       call.cancel(null);

@@ -29,16 +29,13 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// Applies dynamic updates (RFC 2136) to the zones that this node holds. The response is sent once
-/// every live node serves the change, or after a timeout, so that the client sees the change at
-/// whichever node it queries. Blocks. Thread-safe.
+/// every live node serves the change, or when the [ResponseBudget] has ended, so that the client
+/// sees the change at whichever node it queries. Blocks. Thread-safe.
 ///
 /// @param settings supplies the cluster's settings
 /// @param groups returns the placement groups that this node holds, by number
 public record UpdateHandler(
     Supplier<Settings> settings, IntFunction<Optional<GroupContext>> groups) {
-  /// How long after the commit to wait for nodes that do not serve the change yet.
-  private static final long LIVE_MILLIS_MAX = 2_000;
-
   /// The maximum number of owner names in the comment that is stored in the zone's history.
   private static final int COMMENT_NAMES_MAX = 3;
 
@@ -64,7 +61,17 @@ public record UpdateHandler(
   /// The result of an UPDATE.
   ///
   /// @param reason the explanation for the log; empty if the zone was changed
-  record Result(int rcode, String reason) {}
+  /// @param mayBeMoving whether a move of the zone to another placement group can explain the
+  ///   failure
+  record Result(int rcode, String reason, boolean mayBeMoving) {
+    Result(int rcode, String reason) {
+      this(rcode, reason, false);
+    }
+
+    private Result duringMove() {
+      return new Result(rcode, reason, true);
+    }
+  }
 
   /// The leader had newer settings, which this node has applied by now. The caller selects the zone
   /// again.
@@ -85,7 +92,7 @@ public record UpdateHandler(
     }
     var group = localGroup(zone.id());
     return group.isEmpty()
-        ? notHeld(zone.id())
+        ? notHeld(zone.id()).duringMove()
         : submit(
             updateRequest,
             update.inZone(zone.id()),
@@ -186,9 +193,11 @@ public record UpdateHandler(
     }
     return switch (outcome) {
       case EditOutcome.Committed committed -> {
-        var _ = group.waits().awaitAll(committed.index(), LIVE_MILLIS_MAX);
+        group.waits().awaitWithin(committed.index(), updateRequest.asReceived.budget());
         yield new Result(Rcode.NOERROR, committed.zones().isEmpty() ? NOTHING_CHANGED : "");
       }
+      case EditOutcome.Rejected(var refused) when refused.getKind() == Refused.Kind.MOVING ->
+          new Result(Rcode.SERVFAIL, text(refused)).duringMove();
       case EditOutcome.Rejected(var refused) ->
           new Result(
               rcode(refused),

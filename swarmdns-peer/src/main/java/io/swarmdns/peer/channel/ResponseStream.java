@@ -3,6 +3,7 @@ package io.swarmdns.peer.channel;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,10 +21,17 @@ public final class ResponseStream<T> {
   private boolean completed;
   private boolean cancelled;
 
+  private final long startNanos = System.nanoTime();
+
   public ResponseStream(StreamObserver<T> observer) {
     call = (ServerCallStreamObserver<T>) observer;
     call.setOnReadyHandler(this::wake);
     call.setOnCancelHandler(this::handleCancel);
+  }
+
+  /// Returns the time since the call has reached its handler.
+  public Duration age() {
+    return Duration.ofNanos(System.nanoTime() - startNanos);
   }
 
   private synchronized void wake() {

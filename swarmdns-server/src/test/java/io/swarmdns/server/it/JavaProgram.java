@@ -42,7 +42,8 @@ public record JavaProgram(String launcher, String mainClass, Optional<Path> inst
   private static final String JVM_OPTIONS =
       "-XX:-UseG1GC -XX:+UseSerialGC -Xms96m -Xmx256m -XX:TieredStopAtLevel=1"
           + " -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining -XX:ArchiveRelocationMode=0"
-          + " -XX:+UseTransparentHugePages -Xlog:pagesize=off -Dswarmdns.shared-jvm=true";
+          + " -XX:+UseTransparentHugePages -Xlog:pagesize=off -Dswarmdns.shared-jvm=true"
+          + " -Dswarmdns.final-wait-millis=2000";
 
   /// Longer than the timeout of `swarmctl`, which reports more about the cause.
   private static final Duration COMMAND_TIMEOUT = Poll.TIMEOUT.plusSeconds(30);

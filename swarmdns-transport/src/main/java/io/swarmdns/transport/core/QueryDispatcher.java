@@ -98,8 +98,9 @@ public final class QueryDispatcher {
   /// Passes a deferred query to the [Relay]. Catches all exceptions, because the event loop must
   /// survive a failure of the relay.
   private void relay(int group, DeferredQuery exchange) {
-    boolean isTooLong = group != Batch.REQUEST && exchange.query().length > QUERY_BYTES_MAX;
-    if (loop.relayCapacity() < 0 || isTooLong) {
+    // The request handler has its own limits, and its own response to overload.
+    boolean exceedsLimit = loop.relayCapacity() < 0 || exchange.query().length > QUERY_BYTES_MAX;
+    if (group != Batch.REQUEST && exceedsLimit) {
       loop.counters().add(Counter.RELAY_FULL, 1);
       exchange.failed();
       return;

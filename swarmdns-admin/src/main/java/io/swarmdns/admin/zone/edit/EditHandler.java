@@ -16,7 +16,6 @@ import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.ImportProgress;
-import io.swarmdns.proto.LiveOutcome;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.TextProblem;
@@ -27,8 +26,6 @@ import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -37,9 +34,6 @@ import java.util.stream.Stream;
 /// deleting a zone in a group other than 0, run in the worker pool.
 public record EditHandler(
     AdminContext context, GroupContext group, ZoneNameRegistry names, CallExecutor calls) {
-
-  private static final long LIVE_DEFAULT_MILLIS = 10_000;
-  private static final long LIVE_MAX_MILLIS = 60_000;
 
   public void edit(Actor actor, EditRequest sent, ResponseStream<EditProgress> responses) {
     var request = ChangesetExpansion.of(sent, context.clusterSettings());
@@ -154,7 +148,10 @@ public record EditHandler(
 
   public void sendOutcome(
       EditOutcome outcome, ImportHeader header, ResponseStream<EditProgress> responses) {
-    sendOutcome(outcome, header.getWait(), header.getWaitMillis(), responses);
+    sendOutcome(
+        outcome,
+        new LiveWait(header.getWait(), header.getWaitMillis(), header.getWaitIsBudget()),
+        responses);
   }
 
   public void sendOutcome(
@@ -172,16 +169,16 @@ public record EditHandler(
         responses.send(EditReplies.of(ImportProgress.newBuilder().addWarnings(warning).build()));
       }
     }
-    sendOutcome(outcome, request.getWait(), request.getWaitMillis(), responses);
+    sendOutcome(
+        outcome,
+        new LiveWait(request.getWait(), request.getWaitMillis(), request.getWaitIsBudget()),
+        responses);
   }
 
   /// Sends the outcome, waits until the live nodes serve the edit if the client requested that, and
   /// completes the call.
-  ///
-  /// @param waitMillis the requested timeout as an unsigned value; 0 selects the default, and
-  ///   larger values than the maximum are capped
   private void sendOutcome(
-      EditOutcome outcome, Wait wait, int waitMillis, ResponseStream<EditProgress> responses) {
+      EditOutcome outcome, LiveWait wait, ResponseStream<EditProgress> responses) {
     if (outcome instanceof EditOutcome.Committed committed) {
       sendGuardWarnings(committed, responses);
     }
@@ -191,8 +188,8 @@ public record EditHandler(
         outcome instanceof EditOutcome.Rejected(var refused)
             ? EditReplies.of(ZoneNotFound.withSuggestion(context.locator(), refused))
             : EditReplies.of(outcome));
-    if (outcome instanceof EditOutcome.Committed && wait == Wait.LIVE) {
-      awaitLive(index, liveTimeoutMillis(waitMillis), responses);
+    if (outcome instanceof EditOutcome.Committed && wait.level() == Wait.LIVE) {
+      wait.start(group.waits(), index, context.timer(), responses);
     } else {
       responses.complete();
     }
@@ -229,37 +226,5 @@ public record EditHandler(
       Thread.currentThread().interrupt();
       return committed.index();
     }
-  }
-
-  private static long liveTimeoutMillis(int asked) {
-    return asked == 0
-        ? LIVE_DEFAULT_MILLIS
-        : Math.min(Integer.toUnsignedLong(asked), LIVE_MAX_MILLIS);
-  }
-
-  private void awaitLive(long index, long millis, ResponseStream<EditProgress> responses) {
-    var waits = group.waits();
-    var expired = new AtomicBoolean();
-    var live =
-        waits.await(index, node -> responses.send(EditProgress.newBuilder().setNode(node).build()));
-    var deadline =
-        context
-            .timer()
-            .schedule(
-                () -> {
-                  expired.set(true);
-                  waits.expire(
-                      live, "did not confirm within " + millis + " ms that it serves the change");
-                },
-                millis,
-                TimeUnit.MILLISECONDS);
-    responses.onCancel(() -> waits.expire(live, "the client cancelled the wait"));
-    var _ =
-        live.thenAccept(nodes -> {
-          deadline.cancel(false);
-          // Nodes that were not awaited are included in the list, each with the reason.
-          var outcome = LiveOutcome.newBuilder().setAllLive(!expired.get()).addAllNodes(nodes);
-          responses.complete(EditProgress.newBuilder().setLive(outcome).build());
-        });
   }
 }
