@@ -367,7 +367,7 @@ swarm:
 
   # IP address to listen on for other nodes, if it differs from swarm.address: for example
   # behind NAT, or 0.0.0.0 in a container. Empty: swarm.address, or the wildcard address if the
-  # node's address was detected automatically.
+  # node's address was detected automatically or is a name for 127.0.1.1.
   # [text of at most 255 characters] SWARMDNS_SWARM_BIND
   #bind: ""
 

@@ -48,12 +48,24 @@ class LauncherTest {
     assertFalse(options.contains("io.netty.buffer."), options);
   }
 
-  private String nodeOptions(int version) throws Exception {
+  @Test
+  void theJarWithTheHostNameResolverComesFirst() throws Exception {
+    write("home/lib/swarmdns-gossip-1.0.jar", "");
+    var scripts = Path.of("../swarmdns-dist/src/libexec").toAbsolutePath();
+    Files.createSymbolicLink(root.resolve("home/libexec"), scripts);
+
+    var options = nodeOptions(25, "SWARMDNS_HOME=home");
+
+    assertTrue(options.contains("-cp home/lib/swarmdns-gossip-1.0.jar:home/lib/* "), options);
+  }
+
+  private String nodeOptions(int version, String... variables) throws Exception {
     write("jdk/release", "JAVA_VERSION=\"" + version + ".0.1\"");
     write("jdk/bin/java", "#!/bin/sh\necho \"$@\"");
     assertTrue(root.resolve("jdk/bin/java").toFile().setExecutable(true));
 
-    var options = shell("JAVA_HOME=jdk sh \"$0\" run", "bin/swarmdnsd");
+    var options =
+        shell(String.join(" ", variables) + " JAVA_HOME=jdk sh \"$0\" run", "bin/swarmdnsd");
 
     assertTrue(options.endsWith("Main run"), options);
     return options;

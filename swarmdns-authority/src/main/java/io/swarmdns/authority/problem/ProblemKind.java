@@ -18,8 +18,8 @@ public enum ProblemKind {
   NO_LEADER(
       CRITICAL,
       "recovery",
-      "The cluster has no leader",
-      "Start a majority of the voters, or repair the network",
+      "A node knows of no leader",
+      "Check the status on the other nodes. Start a majority of the voters, or repair the network",
       "SwarmdnsNoLeader"),
   GROUP_WITHOUT_LEADER(
       CRITICAL,
@@ -173,6 +173,16 @@ public enum ProblemKind {
       "monitoring",
       "A part of a node does not work",
       "Correct the cause, then restart the node"),
+  HOST_NAME(
+      WARNING,
+      "cluster",
+      "A node uses a fallback for a host name",
+      "Repair the name's records or the resolver, or add the name to /etc/hosts"),
+  PORT_UNBOUND(
+      CRITICAL,
+      "cluster",
+      "A node cannot listen for other nodes",
+      "The node serves its stored zones and retries. Make the name resolve, or set swarm.bind and restart the node"),
   MORE_PROBLEMS(
       WARNING,
       "monitoring",

@@ -41,6 +41,7 @@ import io.swarmdns.cluster.storage.RecoveryFile;
 import io.swarmdns.gossip.membership.Membership;
 import io.swarmdns.gossip.membership.MembershipListener;
 import io.swarmdns.gossip.membership.StandaloneMembership;
+import io.swarmdns.peer.channel.HostResolver;
 import io.swarmdns.peer.channel.LocalControlServer;
 import io.swarmdns.peer.channel.PeerChannels;
 import io.swarmdns.peer.channel.PeerPoller;
@@ -114,6 +115,7 @@ public final class ClusterNode implements AutoCloseable {
   private final SharedHeartbeats heartbeats = new SharedHeartbeats(PeerIds::node);
   private final PeerChannels channels;
   private final EnrolledKeys keys;
+  private final HostNameMonitor hostNames;
   private final RemovalHandler removal;
   private final DuplicateNodeMonitor duplicates;
   private final RecoveryMonitor recovery;
@@ -143,6 +145,7 @@ public final class ClusterNode implements AutoCloseable {
     this.files = files;
     this.clock = clock;
     this.options = options;
+    hostNames = new HostNameMonitor(files.hostAddresses(), HostResolver.SYSTEM, options.binder());
     timer = nodeTimer.child();
     ticker = new AdaptivePoller(timer, TICK_INTERVALS);
     served = zones.served();
@@ -395,6 +398,14 @@ public final class ClusterNode implements AutoCloseable {
           RouteMonitor.INTERVAL,
           () -> routes.update(observer.observe()));
     }
+    if (!options.isStandalone()) {
+      timer.repeatOn(
+          "host name check",
+          workers,
+          Duration.ZERO,
+          HostNameMonitor.INTERVAL,
+          () -> hostNames.check(peers.liveHosts()));
+    }
     var saving = LeaderContact.SAVE_INTERVAL;
     timer.repeatOn("leader contact file", workers, saving, saving, groups::saveLeaderContact);
   }
@@ -504,6 +515,11 @@ public final class ClusterNode implements AutoCloseable {
         .failure()
         .filter(_ -> admission.role() == Role.PRIMARY)
         .map(reason -> new Problem(ProblemKind.HSM, HsmMonitor.describe(name, reason)));
+  }
+
+  /// Returns the problems with host names that do not resolve, and with ports that are not bound.
+  public List<Problem> hostNameProblems() {
+    return hostNames.problems();
   }
 
   /// See [LocalGroups#failures].

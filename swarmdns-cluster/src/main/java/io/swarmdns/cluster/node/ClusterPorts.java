@@ -8,8 +8,10 @@ import io.swarmdns.gossip.membership.DropReason;
 import io.swarmdns.gossip.membership.GossipService;
 import io.swarmdns.gossip.membership.MembershipSettings;
 import io.swarmdns.gossip.membership.SwimMembership;
+import io.swarmdns.peer.channel.ChannelCounters;
 import io.swarmdns.peer.channel.ClusterServer;
 import io.swarmdns.peer.channel.PeerChannels;
+import io.swarmdns.peer.channel.PortBinder;
 import io.swarmdns.peer.enrolment.EnrolmentHandler;
 import io.swarmdns.peer.enrolment.EnrolmentService;
 import io.swarmdns.peer.identity.CertificateRenewal;
@@ -21,8 +23,10 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The network ports of a cluster node: the peer port for other nodes, and the control port for
@@ -31,9 +35,9 @@ final class ClusterPorts implements AutoCloseable {
   private final ClusterOptions options;
   private final ClusterTrust trust;
   private final List<HostPort> seeds;
-  private final ClusterServer peers;
+  private final PortBinder.Port<ClusterServer> peers;
   private final SwimMembership membership;
-  private volatile @Nullable ClusterServer control;
+  private volatile Optional<PortBinder.Port<ClusterServer>> control = Optional.empty();
   private volatile @Nullable CertificateRenewal renewal;
 
   /// Opens the peer port and starts gossip to find the other nodes.
@@ -54,7 +58,8 @@ final class ClusterPorts implements AutoCloseable {
     var receiver = new GossipService();
     var services = new ArrayList<>(peerServices);
     services.add(receiver.definition());
-    peers = ClusterServer.peer(options.peerAddress(), trust, services);
+    peers =
+        options.binder().bind(options.peerPort(), at -> ClusterServer.peer(at, trust, services));
     membership = SwimMembership.start(settings, trust, receiver, channels, clock);
   }
 
@@ -84,7 +89,11 @@ final class ClusterPorts implements AutoCloseable {
             System::nanoTime);
     var services = new ArrayList<>(adminServices);
     services.add(enrolment.definition());
-    control = ClusterServer.control(options.controlAddress(), trust, services);
+    var port =
+        options
+            .binder()
+            .bind(options.controlPort(), at -> ClusterServer.control(at, trust, services));
+    control = Optional.of(port);
     var source = new NodeCertificateSource(context, seeds);
     var started =
         new CertificateRenewal(
@@ -102,11 +111,16 @@ final class ClusterPorts implements AutoCloseable {
 
   /// Closes the connections of revoked nodes and administrators. Cheap if there are none.
   void disconnectRevoked() {
-    peers.closeRevokedCalls();
-    if (control != null) {
-      control.closeRevokedCalls();
-    }
+    servers().forEach(ClusterServer::closeRevokedCalls);
     membership.removeRevoked();
+  }
+
+  /// Returns the servers whose ports are bound.
+  private List<ClusterServer> servers() {
+    var servers = new ArrayList<ClusterServer>();
+    peers.server().ifPresent(servers::add);
+    control.flatMap(PortBinder.Port::server).ifPresent(servers::add);
+    return servers;
   }
 
   /// Returns the number of dropped gossip frames, by reason.
@@ -120,12 +134,14 @@ final class ClusterPorts implements AutoCloseable {
 
   /// Returns the number of rejected calls and connections, by reason.
   Map<String, Long> refusals() {
-    var atPeers = peers.counters();
-    var atControl = Objects.requireNonNull(control, "the control port is not open").counters();
     return Map.of(
-        "anonymous", atPeers.anonymousCalls().sum() + atControl.anonymousCalls().sum(),
-        "revoked", atPeers.revokedCalls().sum() + atControl.revokedCalls().sum(),
-        "surplus", atPeers.excessConnections().sum() + atControl.excessConnections().sum());
+        "anonymous", total(ChannelCounters::anonymousCalls),
+        "revoked", total(ChannelCounters::revokedCalls),
+        "surplus", total(ChannelCounters::excessConnections));
+  }
+
+  private long total(Function<ChannelCounters, LongAdder> counter) {
+    return servers().stream().mapToLong(server -> counter.apply(server.counters()).sum()).sum();
   }
 
   /// Closes the control port to administrators and joining machines, and stops certificate renewal.
@@ -133,9 +149,7 @@ final class ClusterPorts implements AutoCloseable {
     if (renewal != null) {
       renewal.close();
     }
-    if (control != null) {
-      control.close();
-    }
+    control.flatMap(PortBinder.Port::release).ifPresent(ClusterServer::close);
   }
 
   /// Announces to the other nodes that this node is leaving. Call this after [#closeControl].
@@ -146,6 +160,6 @@ final class ClusterPorts implements AutoCloseable {
   /// Closes the peer port.
   @Override
   public void close() {
-    peers.close();
+    peers.release().ifPresent(ClusterServer::close);
   }
 }

@@ -5,6 +5,7 @@ import io.grpc.Channel;
 import io.swarmdns.cluster.replica.Peers;
 import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.gossip.membership.SwimMembership;
+import io.swarmdns.peer.channel.HostResolver;
 import io.swarmdns.peer.channel.PeerChannels;
 import io.swarmdns.peer.channel.PeerPoller;
 import io.swarmdns.peer.identity.ClusterTrust;
@@ -15,7 +16,6 @@ import io.swarmdns.proto.IdentifyRequest;
 import io.swarmdns.raft.log.LogStatus;
 import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.security.SecureRandom;
@@ -151,11 +151,15 @@ public final class DuplicateNodeMonitor {
   }
 
   private static boolean isLocal(String host) {
+    var addresses = HostResolver.SYSTEM.resolve(host).addresses();
+    if (addresses.isEmpty()) {
+      return true; // no other process is reachable at an unresolvable address
+    }
+    var resolved = addresses.getFirst();
     try {
-      var resolved = InetAddress.getByName(host);
       return resolved.isLoopbackAddress() || NetworkInterface.getByInetAddress(resolved) != null;
     } catch (IOException e) {
-      return true; // no other process is reachable at an unresolvable address
+      return true; // the check is repeated if the node finds no leader
     }
   }
 

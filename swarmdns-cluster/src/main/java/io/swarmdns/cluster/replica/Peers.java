@@ -261,6 +261,11 @@ public final class Peers {
         .findFirst();
   }
 
+  /// Returns the host names or IP addresses of the live members.
+  public List<String> liveHosts() {
+    return membership.members().stream().map(member -> member.address().host()).toList();
+  }
+
   /// Describes a node as a holder of a placement group, with its current gossip status, for
   /// [GroupQuorum].
   public GroupQuorum.Holder holder(String node, Role role) {

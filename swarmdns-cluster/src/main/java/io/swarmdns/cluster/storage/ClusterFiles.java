@@ -188,6 +188,11 @@ public record ClusterFiles(Path dataDirectory) {
     return dataDirectory.resolve("last-address");
   }
 
+  /// The file with the last resolved addresses of the nodes' host names.
+  public HostAddressFile hostAddresses() {
+    return new HostAddressFile(dataDirectory.resolve("host-addresses"));
+  }
+
   /// The parent directory of all [#group] directories.
   public Path groups() {
     return dataDirectory.resolve("groups");

@@ -1,9 +1,9 @@
 package io.swarmdns.cluster.storage;
 
 import io.swarmdns.authority.dnssec.hsm.HsmOptions;
+import io.swarmdns.peer.channel.PortBinder;
 import io.swarmdns.peer.enrolment.BootstrapPlan;
 import io.swarmdns.peer.identity.HostPort;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +11,7 @@ import java.util.Optional;
 /// The configuration of a node as a member of a cluster.
 ///
 /// @param host the address at which other nodes reach this node
-/// @param bindHost the address to listen on
+/// @param binder binds the node's ports
 /// @param controlPort the port for `swarmctl` and joining machines. The next port is the peer port,
 ///   followed by one log port for each placement group. 0 for a standalone node, which opens none
 ///   of these ports
@@ -27,7 +27,7 @@ import java.util.Optional;
 /// @param version the version of this program
 public record ClusterOptions(
     String host,
-    String bindHost,
+    PortBinder binder,
     int controlPort,
     String region,
     String zoneLabel,
@@ -51,7 +51,7 @@ public record ClusterOptions(
   public ClusterOptions standalone(Path socket) {
     return new ClusterOptions(
         host,
-        bindHost,
+        new PortBinder("127.0.0.1"), // for the log's unused port, which must not need DNS
         0,
         region,
         zoneLabel,
@@ -77,14 +77,5 @@ public record ClusterOptions(
   /// Returns the port on which the log of a placement group listens.
   public int logPort(int group) {
     return isStandalone() ? 0 : controlPort + 2 + group;
-  }
-
-  /// The address to which the control port is bound.
-  public InetSocketAddress controlAddress() {
-    return new InetSocketAddress(bindHost, controlPort);
-  }
-
-  public InetSocketAddress peerAddress() {
-    return new InetSocketAddress(bindHost, peerPort());
   }
 }

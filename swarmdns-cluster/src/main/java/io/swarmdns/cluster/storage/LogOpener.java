@@ -228,7 +228,7 @@ public final class LogOpener {
             trust.keyManager(),
             trust.trustNodes(),
             new RaftPeerAccess(trust, suspended))
-        .boundTo(options.bindHost())
+        .boundTo(options.binder())
         .sharing(heartbeats)
         .with(options.wan() ? Timing.FAR : Timing.NEAR)
         .with(DiskReserve.of(options.freeBytesMin()));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.cluster.node.ClusterFounder;
+import io.swarmdns.peer.channel.PortBinder;
 import io.swarmdns.peer.identity.Admission;
 import io.swarmdns.peer.identity.ClusterTrust;
 import io.swarmdns.peer.identity.HostPort;
@@ -114,7 +115,7 @@ class LogSupervisorTest {
     var options =
         new ClusterOptions(
             "127.0.0.1",
-            "127.0.0.1",
+            new PortBinder("127.0.0.1"),
             FreePort.choose() - 2,
             "eu",
             "",

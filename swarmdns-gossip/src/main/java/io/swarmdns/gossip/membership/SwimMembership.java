@@ -13,6 +13,7 @@ import io.swarmdns.peer.identity.HostPort;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
+import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -196,7 +197,12 @@ public final class SwimMembership implements Membership {
     } catch (RuntimeException e) {
       service.detach();
       listeners.close();
-      throw new IOException("cannot start gossip: " + ExceptionText.of(e), e);
+      // Scalecube resolves no other name. This needs a JVM that ignores the LocalHostResolver.
+      var reason =
+          e.getCause() instanceof UnknownHostException
+              ? "this machine's host name does not resolve; add it to the hosts file"
+              : ExceptionText.of(e);
+      throw new IOException("cannot start gossip: " + reason, e);
     }
   }
 

@@ -104,7 +104,7 @@ public final class PeerChannels implements AutoCloseable {
 
   private ManagedChannel open(Target peer) {
     String tlsName = peer.name().map(CertifiedSubject::tlsNameOfNode).orElse(ClusterTrust.ANY_NODE);
-    var builder = NettyChannelBuilder.forAddress(peer.address().host(), peer.address().port());
+    var builder = PeerNameResolver.channelTo(peer.address());
     return setup
         .apply(builder)
         .overrideAuthority(tlsName)

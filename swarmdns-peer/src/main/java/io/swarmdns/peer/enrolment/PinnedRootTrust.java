@@ -2,10 +2,10 @@ package io.swarmdns.peer.enrolment;
 
 import io.grpc.ManagedChannel;
 import io.grpc.netty.GrpcSslContexts;
-import io.grpc.netty.NettyChannelBuilder;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
+import io.swarmdns.peer.channel.PeerNameResolver;
 import io.swarmdns.peer.identity.CertifiedKey;
 import io.swarmdns.peer.identity.CertifiedSubject;
 import io.swarmdns.peer.identity.ChainTrustManager;
@@ -94,7 +94,7 @@ final class PinnedRootTrust extends ChainTrustManager {
     } catch (IOException e) {
       throw new IdentityException("this Java runtime does not support TLS 1.3", e);
     }
-    return NettyChannelBuilder.forAddress(control.host(), control.port())
+    return PeerNameResolver.channelTo(control)
         .overrideAuthority(ClusterTrust.ANY_NODE)
         .sslContext(tls)
         .maxInboundMessageSize(replyMaxBytes)

@@ -12,7 +12,9 @@ import io.netty.channel.EventLoop;
 import io.netty.handler.ssl.SslContext;
 import io.swarmdns.peer.channel.ChannelTls;
 import io.swarmdns.peer.channel.EventLoops;
+import io.swarmdns.peer.channel.PeerNameResolver;
 import io.swarmdns.peer.channel.RecoveryInterceptor;
+import io.swarmdns.peer.identity.HostPort;
 import io.swarmdns.raft.log.LogMember;
 import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
@@ -155,7 +157,12 @@ final class RaftConnections implements AutoCloseable {
 
     /// Opens a connection that the caller must close.
     synchronized ManagedChannel open(EventLoop thread) {
-      return EventLoops.configure(NettyChannelBuilder.forTarget(address), thread)
+      var builder =
+          HostPort.parse(address)
+              .map(PeerNameResolver::channelTo)
+              .orElseGet(
+                  () -> NettyChannelBuilder.forTarget(address)); // a standalone node's port is 0
+      return EventLoops.configure(builder, thread)
           .executor(thread)
           .sslContext(tls)
           .intercept(interceptor)

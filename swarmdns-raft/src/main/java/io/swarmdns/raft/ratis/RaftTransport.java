@@ -1,19 +1,24 @@
 package io.swarmdns.raft.ratis;
 
 import io.grpc.Server;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.NettyServerBuilder;
+import io.netty.handler.ssl.SslContext;
 import io.swarmdns.peer.channel.CallExecutors;
 import io.swarmdns.peer.channel.ChannelTls;
 import io.swarmdns.peer.channel.EventLoops;
+import io.swarmdns.peer.channel.PortBinder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ref.WeakReference;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -37,7 +42,6 @@ import org.apache.ratis.server.ServerFactory;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
-import org.jspecify.annotations.Nullable;
 
 /// The network layer of one Ratis server: the [RaftService] on the log port, and a [Replicator] for
 /// each follower. Thread-safe.
@@ -62,9 +66,10 @@ public final class RaftTransport implements ServerFactory, RaftServerRpc {
   private final WriteMonitor writes;
   private final EventLoops loops;
   private final ExecutorService blockingCalls;
-  private final NettyServerBuilder builder;
+  private final SslContext tls;
+  private final List<ServerServiceDefinition> services = new CopyOnWriteArrayList<>();
   private final Map<RaftPeerId, WeakReference<Replicator>> replicators = new ConcurrentHashMap<>();
-  private volatile @Nullable Server listener;
+  private volatile Optional<PortBinder.Port<Server>> port = Optional.empty();
 
   /// The RPC type that selects this transport. Ratis loads the type by its name, which must be its
   /// class name.
@@ -99,18 +104,7 @@ public final class RaftTransport implements ServerFactory, RaftServerRpc {
     blockingCalls =
         Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name(options.peerId() + "-log-call").factory());
-    builder =
-        loops
-            .configure(
-                NettyServerBuilder.forAddress(
-                    new InetSocketAddress(options.bindHost(), options.port())))
-            .sslContext(ChannelTls.peerServer(options.keys(), options.trust()))
-            .intercept(options.interceptor())
-            .directExecutor()
-            .callExecutor(new CallExecutors(blockingCalls))
-            .maxInboundMessageSize(2 * RatisSettings.APPEND_BYTES_MAX)
-            .keepAliveTime(KEEPALIVE.toMillis(), TimeUnit.MILLISECONDS)
-            .flowControlWindow(FLOW_WINDOW_BYTES);
+    tls = ChannelTls.peerServer(options.keys(), options.trust());
   }
 
   /// Returns the server parameters in which [Type] finds this transport.
@@ -128,8 +122,8 @@ public final class RaftTransport implements ServerFactory, RaftServerRpc {
   @Override
   public RaftServerRpc newRaftServerRpc(RaftServer server) {
     var service = new RaftService(server, options.access(), groups, votes);
-    builder.addServices(service.definitions());
-    options.heartbeats().map(service::definition).ifPresent(builder::addService);
+    services.addAll(service.definitions());
+    options.heartbeats().map(service::definition).ifPresent(services::add);
     return this;
   }
 
@@ -151,11 +145,26 @@ public final class RaftTransport implements ServerFactory, RaftServerRpc {
   @Override
   public void start() {
     try {
-      listener = builder.build().start();
+      port = Optional.of(options.binder().bind(options.port(), this::listen));
     } catch (IOException e) {
       // After an IOException, Ratis would consider itself unstarted, and never close its log.
       throw new UncheckedIOException(e.getMessage(), e);
     }
+  }
+
+  private Server listen(InetSocketAddress address) throws IOException {
+    return loops
+        .configure(NettyServerBuilder.forAddress(address))
+        .sslContext(tls)
+        .intercept(options.interceptor())
+        .directExecutor()
+        .callExecutor(new CallExecutors(blockingCalls))
+        .maxInboundMessageSize(2 * RatisSettings.APPEND_BYTES_MAX)
+        .keepAliveTime(KEEPALIVE.toMillis(), TimeUnit.MILLISECONDS)
+        .flowControlWindow(FLOW_WINDOW_BYTES)
+        .addServices(services)
+        .build()
+        .start();
   }
 
   @Override
@@ -200,10 +209,11 @@ public final class RaftTransport implements ServerFactory, RaftServerRpc {
 
   @Override
   public void close() {
-    var server = listener;
+    var server = port.flatMap(PortBinder.Port::release);
     try (connections) {
-      if (server != null) {
+      if (server.isPresent()) {
         server
+            .get()
             .shutdownNow()
             .awaitTermination(options.timing().requestTimeout().toMillis(), TimeUnit.MILLISECONDS);
       }

@@ -1,5 +1,6 @@
 package io.swarmdns.raft.ratis;
 
+import io.swarmdns.peer.channel.PortBinder;
 import io.swarmdns.peer.channel.RecoveryInterceptor;
 import io.swarmdns.raft.log.LogMember;
 import java.nio.file.Path;
@@ -14,7 +15,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 /// @param directory the log's directory, for its exclusive use
 /// @param peerId this node's ID in the log; a node that lost its log must use a new ID
 /// @param host the host name or address at which other members reach this node's log
-/// @param bindHost the local address to listen on
+/// @param binder binds the log port
 /// @param port the log port, 1 to 65535; 0 for a standalone node, which does not listen
 /// @param group the Raft group ID. It is derived from the cluster ID, and is the same on all
 ///   members
@@ -26,7 +27,7 @@ public record RatisLogOptions(
     Path directory,
     String peerId,
     String host,
-    String bindHost,
+    PortBinder binder,
     int port,
     UUID group,
     X509ExtendedKeyManager keys,
@@ -187,7 +188,7 @@ public record RatisLogOptions(
         directory,
         peerId,
         host,
-        host,
+        new PortBinder(host),
         port,
         group,
         keys,
@@ -202,27 +203,27 @@ public record RatisLogOptions(
 
   /// Returns a copy with different timeouts.
   public RatisLogOptions with(Timing newTiming) {
-    return copy(bindHost, newTiming, snapshots, bounds, diskReserve);
+    return copy(binder, newTiming, snapshots, bounds, diskReserve);
   }
 
   /// Returns a copy with different snapshot thresholds.
   public RatisLogOptions with(Snapshots newSnapshots) {
-    return copy(bindHost, timing, newSnapshots, bounds, diskReserve);
+    return copy(binder, timing, newSnapshots, bounds, diskReserve);
   }
 
   /// Returns a copy with different in-flight limits.
   public RatisLogOptions with(Bounds newBounds) {
-    return copy(bindHost, timing, snapshots, newBounds, diskReserve);
+    return copy(binder, timing, snapshots, newBounds, diskReserve);
   }
 
   /// Returns a copy with a different disk reserve.
   public RatisLogOptions with(DiskReserve newReserve) {
-    return copy(bindHost, timing, snapshots, bounds, newReserve);
+    return copy(binder, timing, snapshots, bounds, newReserve);
   }
 
   /// Returns a copy that listens on a different address from the one advertised to other members.
-  public RatisLogOptions boundTo(String newBindHost) {
-    return copy(newBindHost, timing, snapshots, bounds, diskReserve);
+  public RatisLogOptions boundTo(PortBinder newBinder) {
+    return copy(newBinder, timing, snapshots, bounds, diskReserve);
   }
 
   /// Returns a copy that combines its heartbeats with those of other logs while it is idle.
@@ -231,7 +232,7 @@ public record RatisLogOptions(
         directory,
         peerId,
         host,
-        bindHost,
+        binder,
         port,
         group,
         keys,
@@ -245,7 +246,7 @@ public record RatisLogOptions(
   }
 
   private RatisLogOptions copy(
-      String newBindHost,
+      PortBinder newBinder,
       Timing newTiming,
       Snapshots newSnapshots,
       Bounds newBounds,
@@ -254,7 +255,7 @@ public record RatisLogOptions(
         directory,
         peerId,
         host,
-        newBindHost,
+        newBinder,
         port,
         group,
         keys,

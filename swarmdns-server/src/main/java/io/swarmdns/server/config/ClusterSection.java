@@ -46,7 +46,7 @@ public record ClusterSection(
           """
           IP address to listen on for other nodes, if it differs from swarm.address: for example
           behind NAT, or 0.0.0.0 in a container. Empty: swarm.address, or the wildcard address if
-          the node's address was detected automatically.\
+          the node's address was detected automatically or is a name for 127.0.1.1.\
           """);
   static final ConfigKey<Integer> PORT =
       SECTION.key(

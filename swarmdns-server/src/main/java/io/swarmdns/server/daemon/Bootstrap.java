@@ -155,7 +155,8 @@ public final class Bootstrap {
       }
       PrivateFiles.makeDirectory(BootstrapFiles.directory(files.dataDirectory()));
       files.saveAddress(self.address().host());
-      var control = new NodeOptions(configuration).cluster(files).controlAddress();
+      var options = new NodeOptions(configuration).cluster(files);
+      var control = options.binder().availableAddress(options.controlPort());
       try (var listener = new BootstrapListener(control, plan, self)) {
         awaitCluster(listener);
       }

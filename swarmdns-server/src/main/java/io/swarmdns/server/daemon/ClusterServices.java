@@ -203,6 +203,7 @@ final class ClusterServices {
   private void watchClusterNode() {
     monitoring.addTaskFailures(node::failures);
     monitoring.addProblems(node.routes()::warnings);
+    monitoring.addProblems(node::hostNameProblems);
     monitoring.addProblems(() -> RecoveryWarnings.of(node));
     monitoring.addProblems(this::logProblems);
     monitoring.addProblem(this::diskProblem);

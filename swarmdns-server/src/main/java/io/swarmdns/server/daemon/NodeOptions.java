@@ -10,6 +10,7 @@ import io.swarmdns.cluster.stats.StatisticsFile;
 import io.swarmdns.cluster.stats.StatisticsOptions;
 import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.cluster.storage.ClusterOptions;
+import io.swarmdns.peer.channel.PortBinder;
 import io.swarmdns.peer.identity.HostPort;
 import io.swarmdns.raft.ratis.RatisLogOptions.DiskReserve;
 import io.swarmdns.server.config.ClusterSection;
@@ -169,13 +170,10 @@ public record NodeOptions(
                   new IOException("swarm.seeds: '" + seed + "' is not in the form address:port")));
     }
     var found = files.detectedAddress();
+    var bindHost = cluster.bind().or(cluster::address).or(() -> found.map(NodeOptions::wildcard));
     return new ClusterOptions(
         cluster.address().or(() -> found).orElse(LOOPBACK),
-        cluster
-            .bind()
-            .or(cluster::address)
-            .or(() -> found.map(NodeOptions::wildcard))
-            .orElse(LOOPBACK),
+        new PortBinder(bindHost.orElse(LOOPBACK)),
         cluster.port(),
         cluster.region(),
         cluster.zoneLabel(),
