@@ -129,6 +129,15 @@ class CommandOutputTest {
   }
 
   @Test
+  void aNodeWithoutALeaderDoesNotSpeakForTheCluster() {
+    cluster.status = status().toBuilder().clearLeader().build();
+
+    var text = cli.run("status").out();
+
+    assertTrue(text.startsWith("ns1 cannot accept changes, because it knows of no leader"), text);
+  }
+
+  @Test
   void statusIsShownAsJson() {
     var run = cli.run("status", "-o", "json");
     assertTrue(

@@ -109,6 +109,7 @@ class StatusTest {
     assertWarning("backups are not set up");
     node.log.leader(false);
     assertWarning("knows of no leader");
+    assertWarning("run swarmctl status on the other nodes. Only if none has a leader");
     assertEquals("", status().getLeader());
   }
 

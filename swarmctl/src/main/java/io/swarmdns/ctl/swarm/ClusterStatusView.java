@@ -80,11 +80,12 @@ final class ClusterStatusView {
     return obstacle(status).isEmpty();
   }
 
-  /// Returns the reason why no zone can be changed, as the end of a sentence.
+  /// Returns the statement that changes are impossible, with the reason. A node that does not reach
+  /// a leader may be cut off from a working cluster, so the statement is then only about that node.
   private static Optional<String> obstacle(SwarmStatus status) {
-    var through = " through " + Printable.of(status.getAskedNode()) + ", because that node ";
+    var notHere = Printable.of(status.getAskedNode()) + " cannot accept changes, because it ";
     if (status.getLeader().isEmpty()) {
-      return Optional.of(through + "knows of no leader");
+      return Optional.of(notHere + "knows of no leader");
     }
     var name = Printable.of(status.getLeader());
     var leader =
@@ -93,21 +94,24 @@ final class ClusterStatusView {
             .findFirst()
             .orElse(NodeStatus.getDefaultInstance());
     if (leader.getMetadata().getDiskFull()) {
-      return Optional.of(", because the disk of the leader " + name + " is full");
+      return Optional.of(
+          "no zone can be changed, because the disk of the leader " + name + " is full");
     }
     if (leader.getLiveness() == NodeStatus.Liveness.SILENT) {
-      return Optional.of(through + "cannot reach the leader " + name);
+      return Optional.of(notHere + "cannot reach the leader " + name);
     }
     return status.getStalledGroupsList().contains(0)
-        ? Optional.of(", because the leader " + name + " cannot receive or commit changes")
+        ? Optional.of(
+            "no zone can be changed, because the leader "
+                + name
+                + " cannot receive or commit changes")
         : Optional.empty();
   }
 
   /// Summarizes the cluster's health in one line.
   private static String summary(SwarmStatus status) {
     var facts = new ArrayList<String>();
-    facts.add(
-        obstacle(status).map("no zone can be changed"::concat).orElse("zones can be changed"));
+    facts.add(obstacle(status).orElse("zones can be changed"));
     if (isEditable(status) && status.getGroupsWithoutLeaderCount() > 0) {
       facts.add(
           "except for zones in placement groups without a leader: "

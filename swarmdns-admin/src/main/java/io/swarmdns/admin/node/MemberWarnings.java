@@ -71,8 +71,9 @@ record MemberWarnings(AdminContext context, SwarmStatus status, ClockSkew clocks
         + (voters.isEmpty() ? "" : " (" + String.join(", ", voters) + ")")
         + " must be running and able to reach each other"
         + (ports.isEmpty() ? "" : " on TCP port " + String.join(", ", ports))
-        + ": start the stopped voters, or repair the network. If they"
-        + " are permanently lost, see swarmdnsd recover --help";
+        + ": start the stopped voters, or repair the network. This node may be cut off from a"
+        + " working cluster, with an outdated copy, so run swarmctl status on the other nodes."
+        + " Only if none has a leader and the voters are permanently lost, see swarmdnsd recover --help";
   }
 
   List<Problem> ofLocalNode() {

@@ -82,7 +82,10 @@ record StatusCheck(Path swarmctl, Map<Integer, String> zones) {
       status = output.readAllAsString();
     }
     boolean isEditable = status.contains("zones can be changed");
-    if (!isEditable && !status.contains("no zone can be changed")) {
+    boolean isBlocked =
+        status.contains("no zone can be changed")
+            || status.contains("cannot accept changes, because");
+    if (!isEditable && !isBlocked) {
       return Optional.of("swarmctl status failed at " + node.name() + ": " + status);
     }
     var excepted =

@@ -114,7 +114,7 @@ record AlertScenarios(MonitoredCluster cluster) {
             "majority-lost",
             "NoLeader",
             "no leader of the (swarm|cluster)",
-            "no zone can be changed",
+            "cannot accept changes, because",
             () -> kill(cluster.node(1), cluster.node(3))),
         new AlertScenario(
             "node-cut-off",

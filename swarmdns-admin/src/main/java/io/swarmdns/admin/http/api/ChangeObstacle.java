@@ -53,7 +53,8 @@ record ChangeObstacle(String problem, String advice, List<Integer> groups) {
             .filter(node -> node.getVote() == NodeStatus.Vote.LEADER && !isSilent(node))
             .findFirst();
     if (leader.isEmpty()) {
-      return forAllZones(NO_CHANGES, "The cluster has no leader. " + quorumAdvice(status));
+      return forAllZones(
+          NOT_HERE, "It reaches no leader, but other nodes may. " + quorumAdvice(status));
     }
     if (leader.get().getMetadata().getDiskFull()) {
       return forAllZones(NO_CHANGES, "The leader's disk is full. " + diskAdvice(status));

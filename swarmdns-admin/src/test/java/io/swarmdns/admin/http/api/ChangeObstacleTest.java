@@ -47,8 +47,8 @@ class ChangeObstacleTest {
 
     assertEquals(
         new ChangeObstacle(
-            "Zones cannot be changed",
-            "The cluster has no leader. Start the unreachable nodes (n2, n3), or repair the network.",
+            "This node accepts no changes",
+            "It reaches no leader, but other nodes may. Start the unreachable nodes (n2, n3), or repair the network.",
             List.of()),
         find().orElseThrow());
   }
