@@ -3,6 +3,8 @@ package io.swarmdns.ctl;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.proto.FailureTolerance;
+import io.swarmdns.proto.FailureTolerance.Verdict;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.NodeStatus;
 import io.swarmdns.proto.Phase;
@@ -95,6 +97,7 @@ class CommandOutputTest {
     assertEquals(
         """
         zones can be changed; backup-2 has not responded for 65 s; 1 warning below
+        unknown whether any one node may fail: ns1 runs an earlier version
 
         CLUSTER ID:     00112233445566778899aabbccddeeff
         REPORTED BY:    ns1
@@ -138,6 +141,23 @@ class CommandOutputTest {
   }
 
   @Test
+  void statusShowsWhetherAnyOneNodeMayFail() {
+    assertTolerance(Verdict.TOLERANT, "", "any one node may fail", "true");
+    assertTolerance(Verdict.NOT_TOLERANT, "why", "not every node may fail: why", "false");
+    assertTolerance(Verdict.UNKNOWN, "why", "unknown whether any one node may fail: why", "null");
+  }
+
+  private void assertTolerance(Verdict verdict, String reason, String line, String field) {
+    var tolerance = FailureTolerance.newBuilder().setVerdict(verdict).setReason(reason);
+    cluster.status = status().toBuilder().setFailureTolerance(tolerance).build();
+    var run = cli.run("status");
+    assertEquals(line, run.out().lines().toList().get(1));
+    assertEquals(0, run.code());
+    var json = cli.run("status", "-o", "json").out();
+    assertTrue(json.contains("\"any_node_may_fail\":" + field + ","), json);
+  }
+
+  @Test
   void statusIsShownAsJson() {
     var run = cli.run("status", "-o", "json");
     assertTrue(
@@ -145,7 +165,10 @@ class CommandOutputTest {
             .startsWith(
                 "{\"swarm\":\"00112233445566778899aabbccddeeff\",\"asked_node\":\"ns1\","
                     + "\"leader\":\"ns1\",\"term\":3,\"committed_index\":120,\"voters\":1,"
-                    + "\"wanted_voters\":3,\"zones\":2,\"records\":3,\"expired_zones\":0,\"editable\":true,\"nodes\":[{\"node\":\"ns1\","
+                    + "\"wanted_voters\":3,\"zones\":2,\"records\":3,\"expired_zones\":0,\"editable\":true,"
+                    + "\"any_node_may_fail\":null,"
+                    + "\"any_node_may_fail_reason\":\"ns1 runs an earlier version\","
+                    + "\"nodes\":[{\"node\":\"ns1\","
                     + "\"role\":\"primary\",\"region\":\"eu-west\",\"phase\":\"ready\","
                     + "\"vote\":\"leader\",\"applied_index\":120,\"lag\":0,\"alive\":true,"),
         run.out());

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Displays the status of the cluster and its nodes.
 final class ClusterStatusView {
@@ -159,12 +160,36 @@ final class ClusterStatusView {
             + Instant.ofEpochMilli(status.getTimeMillis() - millis).truncatedTo(ChronoUnit.SECONDS);
   }
 
-  /// Prints the status as text: the summary, the cluster's details, the node table and the
-  /// warnings.
+  private static String toleranceLine(SwarmStatus status) {
+    var reason = Printable.of(toleranceReason(status));
+    return switch (status.getFailureTolerance().getVerdict()) {
+      case TOLERANT -> "any one node may fail";
+      case NOT_TOLERANT -> "not every node may fail: " + reason;
+      case UNKNOWN, UNRECOGNIZED -> "unknown whether any one node may fail: " + reason;
+    };
+  }
+
+  private static String toleranceReason(SwarmStatus status) {
+    return status.hasFailureTolerance()
+        ? status.getFailureTolerance().getReason()
+        : status.getAskedNode() + " runs an earlier version";
+  }
+
+  private static @Nullable Boolean anyNodeMayFail(SwarmStatus status) {
+    return switch (status.getFailureTolerance().getVerdict()) {
+      case TOLERANT -> true;
+      case NOT_TOLERANT -> false;
+      case UNKNOWN, UNRECOGNIZED -> null;
+    };
+  }
+
+  /// Prints the status as text: the summary, the failure tolerance, the cluster's details, the node
+  /// table and the warnings.
   static void write(Terminal terminal, SwarmStatus status) {
     var colours = new Colours(terminal);
     var verdict = summary(status);
     terminal.out().println(isEditable(status) ? verdict : colours.bad(verdict));
+    terminal.out().println(toleranceLine(status));
     status.getProblemsList().stream()
         .filter(problem -> problem.getSeverity() == ClusterProblem.Severity.CRITICAL)
         .map(problem -> "critical: %s (%s)".formatted(problem.getTitle(), problem.getSubject()))
@@ -184,6 +209,8 @@ final class ClusterStatusView {
     json.object();
     COLUMNS.fields(json, status);
     json.field("editable", isEditable(status));
+    json.field("any_node_may_fail", anyNodeMayFail(status));
+    json.field("any_node_may_fail_reason", Cells.orNull(toleranceReason(status)));
     NodeColumns.COLUMNS.array(json, "nodes", NodeColumns.rows(status));
     WARNINGS.array(json, "warning_details", status.getWarningDetailsList());
     if (status.getProblemsCount() == 0 && status.getWarningsCount() > 0) {

@@ -7,7 +7,6 @@ import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.GroupContext;
-import io.swarmdns.proto.PlacedGroup;
 import io.swarmdns.proto.Role;
 import java.util.Collection;
 import java.util.List;
@@ -17,7 +16,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// Checks whether the cluster still needs a node, either because its vote is required for a quorum,
 /// or because it holds the only copy of some zones.
@@ -72,12 +70,12 @@ public record NodeRemovalCheck(
                 .map(quorum ->
                     "its vote is needed for a quorum in placement group " + quorum.group()))
         .or(() ->
-            now.groups().entrySet().stream()
-                .filter(group -> isOnlyHolder(node, group.getKey(), group.getValue(), countsAsCopy))
+            GroupQuorum.all(now, nodes::holder).stream()
+                .filter(group -> isOnlyHolder(node, group, countsAsCopy))
                 .findFirst()
                 .map(group ->
                     "it holds the only available copy of the zones in placement group "
-                        + group.getKey()));
+                        + group.group()));
   }
 
   /// Returns the placement groups, other than group 0, that would have no quorum without the node.
@@ -123,15 +121,12 @@ public record NodeRemovalCheck(
     return PeerIds.voters(group.log().status());
   }
 
-  private boolean isOnlyHolder(
-      String node, int number, PlacedGroup group, Predicate<String> counts) {
-    var holders =
-        Stream.concat(group.getNodesList().stream(), group.getLeavingList().stream()).toList();
-    return group.getFounded()
-        && holders.contains(node)
-        && holders.stream()
+  private static boolean isOnlyHolder(String node, GroupQuorum group, Predicate<String> counts) {
+    return group.placed().getFounded()
+        && group.holders().stream().anyMatch(holder -> holder.name().equals(node))
+        && group.readyCopies().stream()
+            .map(GroupQuorum.Holder::name)
             .filter(other -> !other.equals(node))
-            .filter(counts)
-            .noneMatch(other -> nodes.servesGroup(other, number));
+            .noneMatch(counts);
   }
 }

@@ -10,6 +10,7 @@ import io.swarmdns.authority.placement.GroupRoster;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.peer.enrolment.BootstrapPlan;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.GroupInfo;
@@ -18,8 +19,10 @@ import io.swarmdns.proto.ListGroupsRequest;
 import io.swarmdns.proto.PlacedGroup;
 import io.swarmdns.proto.SetVotersRequest;
 import io.swarmdns.proto.SpreadZonesRequest;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Lists the placement groups, and sets the number of groups, and of copies and voters per group.
@@ -41,12 +44,32 @@ public record PlacementHandler(AdminContext context) {
                             .setPlacedGroups(groups)
                             .setCopies(request.getKeepCopies() ? policy.getCopies() : copies)
                             .setBalanced(now.featureLevel() >= FeatureLevel.BALANCED_PLACEMENT)));
-    return groups == 0 || context.clusterSettings().isBalanced()
-        ? done
-        : done.toBuilder()
-            .setAdvice(
-                "the groups are not balanced yet; repeat this command once all nodes are upgraded")
-            .build();
+    var settings = context.clusterSettings();
+    var advice = new ArrayList<String>();
+    if (groups > 0 || !settings.groups().isEmpty()) {
+      layoutWarning(settings).ifPresent(advice::add);
+    }
+    if (groups > 0 && !settings.isBalanced()) {
+      advice.add(
+          "the groups are not balanced yet; repeat this command once all nodes are upgraded");
+    }
+    return done.toBuilder().setAdvice(String.join("; ", advice)).build();
+  }
+
+  /// Warns if the groups will depend on a single node once all moves have finished.
+  private static Optional<String> layoutWarning(Settings settings) {
+    if (settings.copies() == 1) {
+      return Optional.of(
+          "each placement group has one copy, so its zones depend on one node;"
+              + " to tolerate a failure, use --copies 3 with three primary nodes");
+    }
+    if (GroupRoster.hasSingleVoter(settings)) {
+      return Optional.of(
+          "each placement group has one voter, so its zones cannot be changed while that node is"
+              + " down; to tolerate a failure, use --copies 3 with three primary nodes, or two"
+              + " copies and a witness");
+    }
+    return Optional.empty();
   }
 
   /// Sets the number of voters, and names the groups that have too few nodes.
@@ -106,16 +129,14 @@ public record PlacementHandler(AdminContext context) {
             .setZones(zones)
             .setFull(group.getFull())
             .setFounded(group.getFounded() && !group.hasRecovery());
-    var voters =
-        number == 0
-            ? PeerIds.voters(context.log().status())
-            : GroupQuorum.of(context.clusterSettings(), number, context.nodes()::holder)
-                .possibleVoters();
+    var quorum = GroupQuorum.of(context.clusterSettings(), number, context.nodes()::holder);
+    var voters = number == 0 ? PeerIds.voters(context.log().status()) : quorum.possibleVoters();
+    var ready = quorum.readyCopies().stream().map(GroupQuorum.Holder::name).toList();
     Stream.concat(group.getNodesList().stream(), group.getLeavingList().stream())
         .forEach(name ->
             info.addNodesBuilder()
                 .setNode(name)
-                .setReady(context.nodes().servesGroup(name, number))
+                .setReady(ready.contains(name))
                 .setLeaving(group.getLeavingList().contains(name))
                 .setVotes(voters.contains(name)));
     return info.build();

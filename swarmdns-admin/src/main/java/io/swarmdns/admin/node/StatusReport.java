@@ -43,7 +43,10 @@ record StatusReport(
     var quorums = GroupQuorum.all(context.clusterSettings(), nodes::holder);
     var facts = withoutWarnings(quorums);
     var warnings = collector.of(facts, quorums);
-    var status = facts.toBuilder();
+    var tolerance =
+        new FailureToleranceCheck(context.clusterSettings(), nodes::holder)
+            .evaluate(facts, context.log().status());
+    var status = facts.toBuilder().setFailureTolerance(tolerance);
     for (var warning : warnings) {
       status.addWarnings(ProblemMessages.toSentence(warning));
       status.addWarningDetails(ProblemMessages.toWarning(warning));

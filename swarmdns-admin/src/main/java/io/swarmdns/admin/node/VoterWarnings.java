@@ -22,7 +22,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Finds the placement groups whose voters tolerate fewer failures than an operator would expect.
+/// Finds the placement groups whose voters or copies tolerate fewer failures than an operator would
+/// expect.
 record VoterWarnings(AdminContext context, SwarmStatus status, List<GroupQuorum> quorums) {
   /// Returns the voters of group 0.
   static List<NodeMetadata> voters(SwarmStatus status) {
@@ -43,7 +44,26 @@ record VoterWarnings(AdminContext context, SwarmStatus status, List<GroupQuorum>
       warnings.addAll(ofRegions(voters));
     }
     warnings.addAll(ofHandovers(voters));
+    ofCopies().ifPresent(warnings::add);
     return warnings;
+  }
+
+  private Optional<Problem> ofCopies() {
+    int wanted = context.clusterSettings().copies();
+    var groups =
+        quorums.stream()
+            .filter(quorum -> quorum.placed().getFounded())
+            .filter(quorum -> quorum.readyPrimaries().size() < wanted)
+            .map(GroupQuorum::group)
+            .toList();
+    if (groups.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Problem(
+            ProblemKind.FEW_COPIES,
+            "fewer copies of %s are ready than the configured %d"
+                .formatted(describe(groups), wanted)));
   }
 
   private List<Problem> ofCount(int count) {

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -31,7 +32,9 @@ class NodeRemovalCheckTest {
               .formatted(
                   name, name.equals("witness") ? "WITNESS" : "PRIMARY", name.equals("draining"));
       settings.add(TextFormat.parse(node, Setting.class));
-      var metadata = "groups {group: 1 ready: %s %s}".formatted(!name.equals("copying"), report);
+      var metadata =
+          "name: '%s' groups {group: 1 ready: %s %s}"
+              .formatted(name, !name.equals("copying"), report);
       gossip.put(
           name,
           new GossipNodeState(
@@ -69,6 +72,12 @@ class NodeRemovalCheckTest {
   void theLastAvailableCopyOfAGroupIsNeeded(String group, String removal, String drain)
       throws Exception {
     assertNeeded(group, "quorum {votes: false}", removal, drain);
+  }
+
+  @Test
+  void theLogOfAnEarlierAssignmentIsNoCopy() throws Exception {
+    var group = "founded: true nodes: ['n1', 'ready'] assignments {key: 'ready' value: 1}";
+    assertNeeded(group, "quorum {votes: false}", "copy", "copy");
   }
 
   @ParameterizedTest

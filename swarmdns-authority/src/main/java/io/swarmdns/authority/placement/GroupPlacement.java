@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -23,6 +24,11 @@ import java.util.stream.IntStream;
 /// leave. Only one member of a group changes at a time, and only a few groups change at once.
 ///
 /// [HolderSelector] selects the nodes of each group, and [GroupBalancer] evens out their load.
+///
+/// The leader of group 0 starts a move by assigning the receiver and marking the old holder as
+/// leaving. The group's own leader completes the move in [#advanceState], after which the old
+/// holder deletes its copy. The leader of group 0 cancels a move that waits for a dead node. Each
+/// step expects the group's previous setting, so a move is never both completed and cancelled.
 ///
 /// The decision is a pure function: the same input produces the same change.
 public final class GroupPlacement {
@@ -51,12 +57,17 @@ public final class GroupPlacement {
   ///
   /// @param places all enrolled nodes
   /// @param isDead tests whether a node has been down for [VoterPlacement#REPLACE_AFTER_MILLIS]
+  /// @param isLeaderless tests whether a group is known to have no leader
   public static Optional<SettingsChange.Builder> next(
-      Settings settings, Collection<NodePlacement> places, Predicate<String> isDead) {
+      Settings settings,
+      Collection<NodePlacement> places,
+      Predicate<String> isDead,
+      IntPredicate isLeaderless) {
     var placement = new GroupPlacement(settings, places, isDead);
     return placement
         .foundGroups()
-        .or(placement::nextMove)
+        .or(placement::cancelMove)
+        .or(() -> placement.nextMove(isLeaderless))
         .or(placement::replaceDeadVoter)
         .or(placement::markFullGroups);
   }
@@ -147,10 +158,91 @@ public final class GroupPlacement {
     return places.containsKey(node) ? group.addLeaving(node) : group.removeAssignments(node);
   }
 
-  private Optional<SettingsChange.Builder> nextMove() {
+  /// Ends the wait of a move for a node that is dead or was removed.
+  private Optional<SettingsChange.Builder> cancelMove() {
+    for (var entry : settings.groups().entrySet()) {
+      for (var lost : awaitedLostNodes(entry.getValue())) {
+        var next = withoutLostNode(entry.getKey(), entry.getValue(), lost);
+        if (next.isPresent()) {
+          return Optional.of(change(entry.getKey(), next.get()));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /// Returns the dead or removed nodes for which a group's move waits, newest first. A move needs
+  /// the copy of every primary node, and the vote of a witness that is its receiver.
+  private List<String> awaitedLostNodes(PlacedGroup group) {
+    if (group.getLeavingCount() == 0) {
+      return List.of();
+    }
+    var newestFirst = group.getNodesList().reversed();
+    return newestFirst.stream()
+        .filter(node -> !hasRole(node, Role.BACKUP))
+        .filter(node -> !hasRole(node, Role.WITNESS) || node.equals(newestFirst.getFirst()))
+        .filter(this::isLost)
+        .toList();
+  }
+
+  /// Returns the group with a lost node marked as leaving, or empty if the group can only wait for
+  /// that node. The lost node may have a vote or the newest copy, so it leaves like any other node.
+  private Optional<PlacedGroup.Builder> withoutLostNode(
+      int number, PlacedGroup group, String lost) {
+    var next = unassign(group.toBuilder(), lost);
+    if (hasRole(lost, Role.WITNESS)) {
+      return Optional.of(next);
+    }
+    var oldHolder = group.getLeavingList().stream().filter(this::isLivePrimary).findFirst();
+    if (oldHolder.isPresent()) {
+      return Optional.of(reinstate(next, oldHolder.get()));
+    }
+    var staying = List.copyOf(next.getNodesList());
+    if (staying.stream().noneMatch(this::isLivePrimary)) {
+      return Optional.empty();
+    }
+    var receiver =
+        selector.targetNodes(number, staying).stream()
+            .filter(node -> isLivePrimary(node) && !staying.contains(node))
+            .findFirst();
+    if (receiver.isPresent()) {
+      return Optional.of(assign(next, receiver.get()));
+    }
+    return isGone(lost) ? Optional.of(next) : Optional.empty();
+  }
+
+  /// Makes a leaving node a holder again. The node keeps the number of its assignment, because a
+  /// new number would make the node discard its log.
+  private static PlacedGroup.Builder reinstate(PlacedGroup.Builder group, String node) {
+    var leaving = new ArrayList<>(group.getLeavingList());
+    leaving.remove(node);
+    return group.clearLeaving().addAllLeaving(leaving).addNodes(node);
+  }
+
+  private boolean isLost(String node) {
+    return !places.containsKey(node) || isDead.test(node);
+  }
+
+  private boolean isLivePrimary(String node) {
+    return hasRole(node, Role.PRIMARY) && !isLost(node);
+  }
+
+  private boolean hasRole(String node, Role role) {
+    var place = places.get(node);
+    return place != null && place.role() == role;
+  }
+
+  private Optional<SettingsChange.Builder> nextMove(IntPredicate isLeaderless) {
     var groups = settings.groups();
-    long moving = groups.values().stream().filter(group -> group.getLeavingCount() > 0).count();
-    if (moving >= MOVES_MAX) {
+    var moving =
+        groups.entrySet().stream().filter(group -> group.getValue().getLeavingCount() > 0).toList();
+    // A move that cannot finish must not delay the repair of other groups.
+    long progressing =
+        moving.stream()
+            .filter(group -> awaitedLostNodes(group.getValue()).isEmpty())
+            .filter(group -> !isLeaderless.test(group.getKey()))
+            .count();
+    if (progressing >= MOVES_MAX) {
       return Optional.empty();
     }
     var movable = new TreeMap<>(groups);
@@ -165,7 +257,7 @@ public final class GroupPlacement {
       }
     }
     // A group that is moving may have further steps, which would change the load again.
-    return settings.isBalanced() && moving == 0
+    return settings.isBalanced() && moving.isEmpty()
         ? new GroupBalancer(selector).next(movable).map(this::apply)
         : Optional.empty();
   }
@@ -253,23 +345,22 @@ public final class GroupPlacement {
   /// or this node is not the group's leader.
   ///
   /// @param log the status of the group's log on this node
-  /// @param alive tests whether the named node is alive
-  /// @param ready tests whether the named node serves the group
   public static Optional<PlacedGroup> advanceState(
-      PlacedGroup group, LogStatus log, Predicate<String> alive, Predicate<String> ready) {
+      Settings settings, int number, LogStatus log, GroupQuorum.Gossip gossip) {
     if (!log.isLeader()) {
       return Optional.empty();
     }
+    var group = settings.group(number);
     if (!group.getFounded() || group.hasRecovery()) {
       return Optional.of(group.toBuilder().setFounded(true).clearRecovery().build());
     }
-    boolean all =
-        group.getNodesList().stream()
-            .filter(alive)
-            .allMatch(node -> ready.test(node) && hasCaughtUp(node, log));
+    if (group.getLeavingCount() == 0) {
+      return Optional.empty();
+    }
+    var quorum = GroupQuorum.of(settings, number, gossip);
     var stay =
         group.getLeavingList().stream()
-            .filter(node -> !all || PeerIds.voters(log).contains(node) || isLeader(node, log))
+            .filter(node -> !mayLeave(node, quorum, settings.copies(), log))
             .toList();
     if (stay.size() == group.getLeavingCount()) {
       return Optional.empty();
@@ -279,6 +370,36 @@ public final class GroupPlacement {
         .filter(node -> !stay.contains(node))
         .forEach(next::removeAssignments);
     return Optional.of(next.build());
+  }
+
+  private static boolean mayLeave(String node, GroupQuorum quorum, int copies, LogStatus log) {
+    if (PeerIds.voters(log).contains(node) || isLeader(node, log)) {
+      return false;
+    }
+    boolean isPrimary =
+        quorum.holders().stream()
+            .anyMatch(holder -> holder.name().equals(node) && holder.role() == Role.PRIMARY);
+    return haveLiveNodesCaughtUp(quorum, log) && (!isPrimary || keepsEnoughCopies(quorum, copies));
+  }
+
+  private static boolean haveLiveNodesCaughtUp(GroupQuorum quorum, LogStatus log) {
+    var ready = quorum.readyCopies();
+    return quorum.holders().stream()
+        .filter(holder -> holder.alive() && quorum.placed().getNodesList().contains(holder.name()))
+        .allMatch(holder -> ready.contains(holder) && hasCaughtUp(holder.name(), log));
+  }
+
+  /// Whether the staying primary nodes have the configured number of ready copies, or else one
+  /// each. A removed node has no role any more, and counts as a primary node without a copy.
+  private static boolean keepsEnoughCopies(GroupQuorum quorum, int copies) {
+    var staying = new ArrayList<>(quorum.placed().getNodesList());
+    for (var holder : quorum.holders()) {
+      if (holder.role() != Role.PRIMARY) {
+        staying.remove(holder.name());
+      }
+    }
+    long ready = quorum.readyPrimaries().stream().filter(staying::contains).count();
+    return ready > 0 && ready >= Math.min(copies, staying.size());
   }
 
   private static boolean hasCaughtUp(String node, LogStatus log) {

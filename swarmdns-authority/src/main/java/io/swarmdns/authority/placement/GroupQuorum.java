@@ -74,6 +74,29 @@ public record GroupQuorum(int group, PlacedGroup placed, List<Holder> holders, S
         .map(GroupPart::getQuorum);
   }
 
+  /// Returns the holders that are alive and have caught up with the group, including leaving nodes.
+  /// Moves, drains, removals and problems all count copies with this method.
+  public List<Holder> readyCopies() {
+    return holders.stream().filter(this::isReadyCopy).toList();
+  }
+
+  private boolean isReadyCopy(Holder holder) {
+    return holder.alive()
+        && holder
+            .metadata()
+            .filter(node -> GossipGroups.serves(node, group))
+            .filter(node -> !GossipGroups.hasObsoleteLog(node, group, placed))
+            .isPresent();
+  }
+
+  /// Returns the names of the ready copies on primary nodes, to which [Settings#copies] refers.
+  public List<String> readyPrimaries() {
+    return readyCopies().stream()
+        .filter(holder -> holder.role() == Role.PRIMARY)
+        .map(Holder::name)
+        .toList();
+  }
+
   private List<Holder> alive(Predicate<QuorumReport> reporting) {
     return holders.stream()
         .filter(holder -> holder.alive() && report(holder).filter(reporting).isPresent())
@@ -129,7 +152,8 @@ public record GroupQuorum(int group, PlacedGroup placed, List<Holder> holders, S
     return votes > voterCount() / 2;
   }
 
-  private int voterCount() {
+  /// Returns the number of voters that the holders report, or 0 if no holder has reported.
+  public int voterCount() {
     var live = alive(report -> report.getVoters() > 0);
     return (live.isEmpty() ? holders : live)
         .stream()
@@ -251,9 +275,7 @@ public record GroupQuorum(int group, PlacedGroup placed, List<Holder> holders, S
     var behind =
         holders.stream()
             .filter(holder -> placed.getNodesList().contains(holder.name()))
-            .filter(holder ->
-                !holder.alive()
-                    || holder.metadata().filter(node -> GossipGroups.serves(node, group)).isEmpty())
+            .filter(holder -> !isReadyCopy(holder))
             .map(Holder::name)
             .toList();
     return Optional.of(

@@ -55,16 +55,27 @@ public record GroupRoster(
   /// Returns the placement groups, including group 0, that have too few nodes for a number of
   /// voters. A group counts with the nodes that it will have once all moves have finished.
   public static List<Integer> tooSmallFor(Settings settings, int voters) {
-    var eligible = settings.nodes().values().stream().filter(GroupRoster::canVote).toList();
-    long witnesses = eligible.stream().filter(node -> node.getRole() == Role.WITNESS).count();
     var groups = new TreeSet<Integer>();
-    if (eligible.size() < voters) {
+    if (settings.nodes().values().stream().filter(GroupRoster::canVote).count() < voters) {
       groups.add(0);
     }
-    if (Math.min(eligible.size(), settings.copies() + witnesses) < voters) {
+    if (eligiblePerGroup(settings) < voters) {
       groups.addAll(settings.groups().keySet());
     }
     return List.copyOf(groups);
+  }
+
+  /// Returns whether the groups other than group 0 get only one voter. Two nodes are not enough for
+  /// more, because voters are added only up to an odd number.
+  public static boolean hasSingleVoter(Settings settings) {
+    return eligiblePerGroup(settings) < PLACED_VOTERS;
+  }
+
+  /// Returns the number of nodes that can vote in each group other than group 0.
+  private static long eligiblePerGroup(Settings settings) {
+    var eligible = settings.nodes().values().stream().filter(GroupRoster::canVote).toList();
+    long witnesses = eligible.stream().filter(node -> node.getRole() == Role.WITNESS).count();
+    return Math.min(eligible.size(), settings.copies() + witnesses);
   }
 
   /// Returns whether the node may become a voter.

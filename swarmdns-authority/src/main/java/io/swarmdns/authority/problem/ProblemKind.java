@@ -32,6 +32,11 @@ public enum ProblemKind {
       "cluster",
       "A placement group lacks redundancy",
       "Start or add primary nodes; see swarmctl group list"),
+  FEW_COPIES(
+      WARNING,
+      "cluster",
+      "Placement groups have too few ready copies",
+      "Start or add primary nodes, or lower --copies; see swarmctl group list"),
   NODE_UNREACHABLE(
       CRITICAL,
       "cluster",

@@ -18,21 +18,12 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SwarmPolicy;
-import io.swarmdns.raft.log.FollowerProgress;
-import io.swarmdns.raft.log.LogHealth;
-import io.swarmdns.raft.log.LogMember;
-import io.swarmdns.raft.log.LogMember.Vote;
-import io.swarmdns.raft.log.LogRole;
-import io.swarmdns.raft.log.LogStatus;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneValidator;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -102,7 +93,7 @@ class GroupPlacementTest {
 
   /// Applies the next placement change, as the leader would. Returns whether there was one.
   private boolean step() {
-    var next = GroupPlacement.next(settings(), places.values(), dead::contains);
+    var next = GroupPlacement.next(settings(), places.values(), dead::contains, _ -> false);
     next.ifPresent(this::change);
     return next.isPresent();
   }
@@ -349,52 +340,6 @@ class GroupPlacementTest {
     var second = settings().group(1);
     assertEquals(first.getFounding() + 1, second.getFounding());
     assertFalse(second.getNodesList().contains(first.getNodes(0)));
-  }
-
-  private static LogStatus log(LogRole role, long matchOfNew, Vote voteOfOld) {
-    var members = new ArrayList<LogMember>();
-    members.add(new LogMember("n1.1", "h", 1, Vote.VOTER));
-    members.add(new LogMember("n2.1", "h", 2, Vote.VOTER));
-    members.add(new LogMember("old.1", "h", 3, voteOfOld));
-    return new LogStatus(
-        role,
-        Optional.of("n1.1"),
-        OptionalLong.of(0),
-        1,
-        5_000,
-        5_000,
-        -1,
-        new TreeSet<>(members),
-        Map.of(
-            "n2.1", new FollowerProgress(matchOfNew, 0), "old.1", new FollowerProgress(5_000, 0)),
-        new LogHealth.Ok());
-  }
-
-  private static final PlacedGroup MOVING =
-      PlacedGroup.newBuilder()
-          .addAllNodes(List.of("n1", "n2"))
-          .addLeaving("old")
-          .setFounded(true)
-          .build();
-
-  private static Optional<PlacedGroup> settled(PlacedGroup group, LogStatus log) {
-    return GroupPlacement.advanceState(group, log, _ -> true, _ -> true);
-  }
-
-  @Test
-  void theLeaderMarksAGroupAsFounded() {
-    var fresh = PlacedGroup.newBuilder().addNodes("n1").build();
-    assertEquals(Optional.empty(), settled(fresh, log(LogRole.FOLLOWER, 0, Vote.LISTENER)));
-    assertTrue(settled(fresh, log(LogRole.LEADER, 0, Vote.LISTENER)).orElseThrow().getFounded());
-  }
-
-  @Test
-  void aNodeLeavesOnlyAfterCatchUpAndDemotion() {
-    assertEquals(Optional.empty(), settled(MOVING, log(LogRole.LEADER, 10, Vote.LISTENER)));
-    assertEquals(Optional.empty(), settled(MOVING, log(LogRole.LEADER, 5_000, Vote.VOTER)));
-    var done = settled(MOVING, log(LogRole.LEADER, 5_000, Vote.LISTENER)).orElseThrow();
-    assertEquals(0, done.getLeavingCount());
-    assertEquals(List.of("n1", "n2"), done.getNodesList());
   }
 
   @Test

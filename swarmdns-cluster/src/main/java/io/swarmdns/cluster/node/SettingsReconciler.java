@@ -6,6 +6,7 @@ import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.edit.Editor;
 import io.swarmdns.authority.edit.FoundingGate;
 import io.swarmdns.authority.placement.GroupPlacement;
+import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.settings.ExpiredJoinTokens;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
@@ -163,8 +164,12 @@ final class SettingsReconciler {
     if (settings.placedGroups() == 0 && settings.groups().isEmpty()) {
       return Optional.empty();
     }
+    var peers = context.peers();
     return GroupPlacement.next(
-            settings, context.peers().placementNodes(), context.peers()::isDeadVoter)
+            settings,
+            peers.placementNodes(),
+            peers::isDeadVoter,
+            group -> GroupQuorum.of(settings, group, peers::holder).isLeaderless())
         .map(next -> change().mergeFrom(next.buildPartial()).build());
   }
 

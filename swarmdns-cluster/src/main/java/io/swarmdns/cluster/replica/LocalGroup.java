@@ -344,11 +344,7 @@ public final class LocalGroup implements AutoCloseable {
   }
 
   private Optional<PlacedGroup> settled(Settings cluster, Peers peers) {
-    return GroupPlacement.advanceState(
-        cluster.group(number()),
-        group.status(),
-        peers::isAlive,
-        other -> peers.hasCaughtUp(other, number()));
+    return GroupPlacement.advanceState(cluster, number(), group.status(), peers::holder);
   }
 
   /// Records in the cluster's settings that the group's log now exists, or that departing nodes may

@@ -393,10 +393,6 @@ public final class Peers {
     return alive;
   }
 
-  boolean hasCaughtUp(String node, int group) {
-    return alive(group).stream().anyMatch(each -> each.node().equals(node) && each.hasCaughtUp());
-  }
-
   /// Returns the names of the other live nodes that have a copy of a placement group and answer
   /// queries.
   List<String> otherHolders(int group) {

@@ -3,8 +3,13 @@ package io.swarmdns.server.it.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.server.it.Operator;
 import io.swarmdns.server.it.TestCluster;
 import io.swarmdns.server.it.TestNode;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -13,10 +18,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// Tests placement groups on a cluster of node processes.
 @Tag("long")
 class PlacementIT {
+  private static final int GROUP_1_PORT = 7533;
   private static final Pattern GROUP =
       Pattern.compile(
           "\"group\":([0-9]+),\"zones\":[0-9]+,\"nodes\":\\[([^]]*)\\],\"not_ready\":\\[\\]");
@@ -96,6 +103,49 @@ class PlacementIT {
       at.ctl("zone", "delete", "z1.example.", "--yes").mustSucceed();
       assertEquals(2, first.ctl("zone", "list").mustSucceed().lines().skip(1).count());
     }
+  }
+
+  /// The receiver never gets its copy, because its port for the group's log is taken.
+  @Test
+  void aMoveToADeadNodeIsCancelledAndLosesNoCopy(@TempDir Path home) throws Exception {
+    try (var cluster = new TestCluster(name -> name.equals("n3") ? "west" : "east").inProcess()) {
+      var first = cluster.found("n1");
+      var oldHolders = List.of(first, cluster.join(first, "n2"));
+      var owner = new Operator(first, home);
+      owner.run("group spread 1 --copies 2", "each placement group has one voter");
+      owner.run("zone create moved.test --ns ns.example.net. --group 1");
+      cluster.awaitStable();
+      for (var node : oldHolders) {
+        Files.createFile(marker(node));
+      }
+
+      var receiver = cluster.add("n3");
+      try (var _ = new ServerSocket(GROUP_1_PORT, 1, InetAddress.getByName(receiver.address()))) {
+        receiver.join(cluster.token(first)).mustSucceed();
+        receiver.start();
+        owner.awaitRaised("placement-group", "n3 to catch up");
+        receiver.stop();
+      }
+      owner.awaitResolved("placement-group");
+      assertEquals(Set.of("n1", "n2"), holders(first, 1));
+      for (var node : oldHolders) {
+        assertTrue(Files.exists(marker(node)), node.name() + " has kept its files");
+      }
+      owner.run("record set moved.test www A 192.0.2.1 --wait live", "n1 live", "n2 live");
+
+      receiver.start();
+      cluster.await(
+          "the move is repeated",
+          () -> holders(first, 1).size() == 2 && holders(first, 1).contains("n3"));
+      cluster.await("n3 serves the zone", () -> receiver.answers("www.moved.test.", "192.0.2.1"));
+      owner.run("group spread 1 --copies 3");
+      owner.await("status -o json", "\"any_node_may_fail\":true");
+    }
+  }
+
+  /// Returns a file that disappears if the node discards its copy of group 1.
+  private static Path marker(TestNode node) {
+    return node.data().resolve("groups/1.1/marker");
   }
 
   private static TestNode nonHolder(List<TestNode> all, Set<String> holders) {
