@@ -15,7 +15,8 @@ import java.util.concurrent.TimeUnit;
 
 /// Resolves the host names of a cluster's nodes, and remembers their addresses for the times when
 /// DNS fails. The cluster itself may serve these names, so it cannot rely on them after a power cut
-/// (compare RFC 8767). An outdated address is safe, because TLS authenticates every peer.
+/// (compare RFC 8767). An outdated address is safe, because TLS authenticates every peer, and a
+/// node rejects the log messages that are addressed to another node.
 ///
 /// The system's resolver has no deadline and cannot be interrupted. Each lookup therefore has its
 /// own thread, and all callers share the running lookup of a name. Thread-safe.

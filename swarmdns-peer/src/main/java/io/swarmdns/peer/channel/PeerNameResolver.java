@@ -10,41 +10,56 @@ import io.swarmdns.peer.identity.HostPort;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ScheduledExecutorService;
 import org.jspecify.annotations.Nullable;
 
 /// Resolves a peer's host name for gRPC with the [HostResolver], so that nodes can connect to each
 /// other while DNS fails. The fields are confined to the channel's synchronization context.
 public final class PeerNameResolver extends NameResolver {
+  private static final Duration FALLBACK_REFRESH = Duration.ofSeconds(1);
+
   private final HostPort peer;
+  private final HostResolver resolver;
   private final SynchronizationContext context;
+  private final ScheduledExecutorService timer;
+  private SynchronizationContext.@Nullable ScheduledHandle nextRefresh;
   private @Nullable Listener2 listener;
   private boolean isResolving;
 
-  private PeerNameResolver(HostPort peer, SynchronizationContext context) {
+  private PeerNameResolver(HostPort peer, HostResolver resolver, Args args) {
     this.peer = peer;
-    this.context = context;
+    this.resolver = resolver;
+    context = args.getSynchronizationContext();
+    timer = args.getScheduledExecutorService();
   }
 
   /// Begins a channel to any port of another node.
-  @SuppressWarnings("deprecation") // The replacement registers a resolver for the whole JVM.
   public static NettyChannelBuilder channelTo(HostPort peer) {
+    return channelTo(peer, HostResolver.SYSTEM);
+  }
+
+  @SuppressWarnings("deprecation") // The replacement registers a resolver for the whole JVM.
+  static NettyChannelBuilder channelTo(HostPort peer, HostResolver resolver) {
     var builder = NettyChannelBuilder.forAddress(peer.host(), peer.port());
     boolean isName = HostResolver.literal(peer.host()).isEmpty();
-    return isName ? builder.nameResolverFactory(new PeerFactory(peer)) : builder;
+    return isName ? builder.nameResolverFactory(new PeerFactory(peer, resolver)) : builder;
   }
 
   private static final class PeerFactory extends NameResolver.Factory {
     private final HostPort peer;
+    private final HostResolver resolver;
 
-    PeerFactory(HostPort peer) {
+    PeerFactory(HostPort peer, HostResolver resolver) {
       this.peer = peer;
+      this.resolver = resolver;
     }
 
     @Override
     public NameResolver newNameResolver(URI target, Args args) {
-      return new PeerNameResolver(peer, args.getSynchronizationContext());
+      return new PeerNameResolver(peer, resolver, args);
     }
 
     @Override
@@ -71,8 +86,8 @@ public final class PeerNameResolver extends NameResolver {
     }
     isResolving = true;
     Thread.startVirtualThread(() -> {
-      var addresses = addresses(HostResolver.SYSTEM.resolve(peer.host()));
-      context.execute(() -> deliver(addresses));
+      var result = resolver.resolve(peer.host());
+      context.execute(() -> deliver(result));
     });
   }
 
@@ -91,16 +106,31 @@ public final class PeerNameResolver extends NameResolver {
     return StatusOr.fromValue(groups);
   }
 
-  private void deliver(StatusOr<List<EquivalentAddressGroup>> addresses) {
+  private void deliver(HostResolver.Result result) {
     isResolving = false;
-    if (listener != null) {
-      var _ =
-          listener.onResult2(ResolutionResult.newBuilder().setAddressesOrError(addresses).build());
+    var receiver = listener;
+    if (receiver == null) {
+      return;
+    }
+    cancelRefresh();
+    // The last resolved address may now belong to another node, as after a restart of containers.
+    // gRPC would keep that connection, because it resolves a name again only after a failure.
+    if (result.failure().isPresent() && !result.addresses().isEmpty()) {
+      nextRefresh = context.schedule(this::refresh, FALLBACK_REFRESH, timer);
+    }
+    var resolution = ResolutionResult.newBuilder().setAddressesOrError(addresses(result));
+    var _ = receiver.onResult2(resolution.build());
+  }
+
+  private void cancelRefresh() {
+    if (nextRefresh != null) {
+      nextRefresh.cancel();
     }
   }
 
   @Override
   public void shutdown() {
     listener = null;
+    cancelRefresh();
   }
 }
