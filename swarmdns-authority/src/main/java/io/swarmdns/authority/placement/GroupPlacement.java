@@ -66,7 +66,7 @@ public final class GroupPlacement {
     var placement = new GroupPlacement(settings, places, isDead);
     return placement
         .foundGroups()
-        .or(placement::cancelMove)
+        .or(() -> placement.cancelMove(isLeaderless))
         .or(() -> placement.nextMove(isLeaderless))
         .or(placement::replaceDeadVoter)
         .or(placement::markFullGroups);
@@ -159,8 +159,13 @@ public final class GroupPlacement {
   }
 
   /// Ends the wait of a move for a node that is dead or was removed.
-  private Optional<SettingsChange.Builder> cancelMove() {
+  private Optional<SettingsChange.Builder> cancelMove(IntPredicate isLeaderless) {
     for (var entry : settings.groups().entrySet()) {
+      // The lost node may already be the only voter. If it were marked as leaving, it could never
+      // hand that vote back to an old holder that may no longer vote.
+      if (isLeaderless.test(entry.getKey())) {
+        continue;
+      }
       for (var lost : awaitedLostNodes(entry.getValue())) {
         var next = withoutLostNode(entry.getKey(), entry.getValue(), lost);
         if (next.isPresent()) {

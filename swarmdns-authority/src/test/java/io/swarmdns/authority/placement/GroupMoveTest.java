@@ -253,6 +253,15 @@ class GroupMoveTest {
   }
 
   @Test
+  void aMoveIsCancelledOnlyWhileItsGroupHasALeader() {
+    group(1, "dead / old");
+    leaderless.add(1);
+    assertEquals(Optional.empty(), next());
+    leaderless.clear();
+    assertEquals("old / dead", layout(result(next().orElseThrow())));
+  }
+
+  @Test
   void movesThatWaitForADeadNodeBlockNoRepair() {
     group(1, "a dead / gone");
     group(2, "a dead / gone");
