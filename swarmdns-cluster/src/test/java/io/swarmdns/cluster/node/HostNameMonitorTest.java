@@ -38,6 +38,7 @@ class HostNameMonitorTest {
 
   private final Map<String, String> dns = new ConcurrentHashMap<>();
   private final List<ServerSocket> sockets = new ArrayList<>();
+  private PortBinder.Scope scope = PortBinder.Scope.HOST_OR_WILDCARD;
   private Path file;
   private int port;
   private HostResolver resolver;
@@ -54,7 +55,7 @@ class HostNameMonitorTest {
   private void restart() throws IOException {
     closeSockets();
     resolver = new HostResolver(this::lookUp, new HostResolver.Timeouts(LONG, LONG, LONG));
-    binder = new PortBinder(OWN, resolver);
+    binder = new PortBinder(OWN, scope, resolver);
     monitor = new HostNameMonitor(new HostAddressFile(file), resolver, binder);
   }
 
@@ -142,7 +143,7 @@ class HostNameMonitorTest {
 
   @Test
   void debiansAddressIsBoundIfItIsConfiguredLiterally() throws Exception {
-    binder = new PortBinder("127.0.1.1", resolver);
+    binder = new PortBinder("127.0.1.1", scope, resolver);
 
     assertEquals("127.0.1.1", bind().getHostAddress());
   }
@@ -157,6 +158,28 @@ class HostNameMonitorTest {
     dns.put(OWN, LOCAL);
     assertEquals(List.of(), problemsAfterCheck());
     assertEquals(LOCAL, waiting.server().orElseThrow().getInetAddress().getHostAddress());
+  }
+
+  @Test
+  void aRestrictedPortWaitsForItsNameInsteadOfBindingTheWildcard() throws Exception {
+    scope = PortBinder.Scope.HOST_ONLY;
+    restart();
+    var waiting = binder.bind(port, this::listen);
+    assertTrue(problemsAfterCheck().getFirst().contains(OWN + " does not resolve"));
+    assertTrue(waiting.server().isEmpty());
+
+    dns.put(OWN, LOCAL);
+    assertEquals(List.of(), problemsAfterCheck());
+    assertEquals(LOCAL, waiting.server().orElseThrow().getInetAddress().getHostAddress());
+  }
+
+  @Test
+  void aRestrictedPortStaysOnDebiansLoopbackAddress() throws Exception {
+    scope = PortBinder.Scope.HOST_ONLY;
+    restart();
+    dns.put(OWN, "127.0.1.1");
+
+    assertEquals("127.0.1.1", bind().getHostAddress());
   }
 
   @Test

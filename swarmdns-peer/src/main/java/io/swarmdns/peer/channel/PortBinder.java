@@ -15,8 +15,9 @@ import org.slf4j.LoggerFactory;
 /// Binds a node's control port, peer port and log ports to its configured host.
 ///
 /// A port is bound to the host's address, and a failure is an error. If the host is a name without
-/// a usable address, the port falls back to the last resolved address, or else to the wildcard. If
-/// the fallback fails too, the node runs without the port until [#retry] succeeds. Thread-safe.
+/// a usable address, the port falls back to the last resolved address, or else to the wildcard if
+/// the [Scope] allows it. If the fallback fails too, the node runs without the port until [#retry]
+/// succeeds. Thread-safe.
 public final class PortBinder {
   private static final Logger LOG = LoggerFactory.getLogger(PortBinder.class);
 
@@ -26,8 +27,16 @@ public final class PortBinder {
   private static final InetAddress WILDCARD = new InetSocketAddress(0).getAddress();
 
   private final String host;
+  private final Scope scope;
   private final HostResolver resolver;
   private final List<Port<?>> ports = new CopyOnWriteArrayList<>();
+
+  /// The addresses to which a port may be bound.
+  public enum Scope {
+    /// The operator has restricted the listening address.
+    HOST_ONLY,
+    HOST_OR_WILDCARD
+  }
 
   /// Starts a server on an address.
   @FunctionalInterface
@@ -52,11 +61,12 @@ public final class PortBinder {
 
   /// @param host a host name or an IP address
   public PortBinder(String host) {
-    this(host, HostResolver.SYSTEM);
+    this(host, Scope.HOST_ONLY, HostResolver.SYSTEM);
   }
 
-  public PortBinder(String host, HostResolver resolver) {
+  public PortBinder(String host, Scope scope, HostResolver resolver) {
     this.host = host;
+    this.scope = scope;
     this.resolver = resolver;
   }
 
@@ -115,7 +125,9 @@ public final class PortBinder {
   }
 
   private boolean isDebianEntry(InetAddress address) {
-    return address.equals(DEBIAN_LOOPBACK) && HostResolver.literal(host).isEmpty();
+    return scope == Scope.HOST_OR_WILDCARD
+        && address.equals(DEBIAN_LOOPBACK)
+        && HostResolver.literal(host).isEmpty();
   }
 
   /// Returns the addresses to try, in order.
@@ -124,7 +136,8 @@ public final class PortBinder {
     if (!result.addresses().isEmpty() && !isDebianEntry(result.addresses().getFirst())) {
       candidates.add(result.addresses().getFirst());
     }
-    if (candidates.isEmpty() || result.failure().isPresent()) {
+    boolean needsWildcard = candidates.isEmpty() || result.failure().isPresent();
+    if (needsWildcard && scope == Scope.HOST_OR_WILDCARD) {
       candidates.add(WILDCARD); // The last resolved address may have left this machine.
     }
     return candidates;
@@ -132,8 +145,14 @@ public final class PortBinder {
 
   /// Tests the candidates with a plain socket, because a failed gRPC server keeps its resources.
   private InetAddress firstAvailable(HostResolver.Result result, int number) throws IOException {
+    var candidates = candidates(result);
+    if (candidates.isEmpty()) {
+      throw new IOException(
+          "cannot listen on TCP port %d, because %s does not resolve (%s)"
+              .formatted(number, host, result.failure().orElse("")));
+    }
     var failures = new ArrayList<String>();
-    for (var candidate : candidates(result)) {
+    for (var candidate : candidates) {
       try (var socket = new ServerSocket()) {
         socket.bind(new InetSocketAddress(candidate, number));
         return candidate;
@@ -211,9 +230,10 @@ public final class PortBinder {
       if (last.failure().isPresent()) {
         return new State.Unresolved(fallback.get(), last.failure().get());
       }
-      return candidates(last).contains(fallback.get())
+      var current = candidates(last);
+      return current.isEmpty() || current.contains(fallback.get())
           ? new State.Bound()
-          : new State.Outdated(fallback.get(), candidates(last).getFirst());
+          : new State.Outdated(fallback.get(), current.getFirst());
     }
   }
 }

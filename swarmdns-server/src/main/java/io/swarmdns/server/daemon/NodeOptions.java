@@ -10,6 +10,7 @@ import io.swarmdns.cluster.stats.StatisticsFile;
 import io.swarmdns.cluster.stats.StatisticsOptions;
 import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.cluster.storage.ClusterOptions;
+import io.swarmdns.peer.channel.HostResolver;
 import io.swarmdns.peer.channel.PortBinder;
 import io.swarmdns.peer.identity.HostPort;
 import io.swarmdns.raft.ratis.RatisLogOptions.DiskReserve;
@@ -171,9 +172,11 @@ public record NodeOptions(
     }
     var found = files.detectedAddress();
     var bindHost = cluster.bind().or(cluster::address).or(() -> found.map(NodeOptions::wildcard));
+    var scope =
+        cluster.bind().isPresent() ? PortBinder.Scope.HOST_ONLY : PortBinder.Scope.HOST_OR_WILDCARD;
     return new ClusterOptions(
         cluster.address().or(() -> found).orElse(LOOPBACK),
-        new PortBinder(bindHost.orElse(LOOPBACK)),
+        new PortBinder(bindHost.orElse(LOOPBACK), scope, HostResolver.SYSTEM),
         cluster.port(),
         cluster.region(),
         cluster.zoneLabel(),
