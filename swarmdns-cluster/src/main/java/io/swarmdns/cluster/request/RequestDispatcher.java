@@ -23,11 +23,10 @@ import org.slf4j.LoggerFactory;
 /// on a virtual thread, and is handled locally or forwarded to a node that holds the zone. Ordinary
 /// queries that only need relaying are passed on unchanged.
 public final class RequestDispatcher implements Relay {
-  /// The maximum number of concurrent UPDATEs, and that of all other requests. A transfer uses a
-  /// few hundred kilobytes of memory.
+  /// The limit on concurrent requests, which applies separately to UPDATEs and to the other kinds.
+  /// A transfer uses a few hundred kilobytes of memory.
   private static final int CONCURRENT_MAX = 400;
 
-  private static final Duration MOVE_POLL = Duration.ofMillis(50);
   private static final Duration HOLD_MAX = Duration.ofSeconds(20);
 
   private static final RateLimitedLogger LOG =
@@ -39,6 +38,8 @@ public final class RequestDispatcher implements Relay {
   private final Semaphore updatePermits = new Semaphore(CONCURRENT_MAX);
 
   private final Semaphore otherPermits = new Semaphore(CONCURRENT_MAX);
+  private final MoveRetries moveRetries =
+      new MoveRetries(CONCURRENT_MAX / 2, LeaderClient.EDIT_TIMEOUT);
 
   /// The future responses to the UDP updates that are in progress, by fingerprint.
   private final Map<ByteString, CompletableFuture<byte[]>> updatesInProgress =
@@ -159,19 +160,9 @@ public final class RequestDispatcher implements Relay {
     }
   }
 
-  /// Repeats an UPDATE while its zone moves to another placement group. Each attempt has the same
-  /// request ID.
-  private static Outcome dispatch(Handlers handlers, ClientMessage message, XfrSink sink)
+  private Outcome dispatch(Handlers handlers, ClientMessage message, XfrSink sink)
       throws InterruptedException {
-    long endNanos = System.nanoTime() + LeaderClient.EDIT_TIMEOUT.toNanos();
-    while (System.nanoTime() - endNanos < 0) {
-      var outcome = attempt(handlers, message, sink);
-      if (outcome != Outcome.MOVING) {
-        return outcome;
-      }
-      Thread.sleep(MOVE_POLL);
-    }
-    return attempt(handlers, message.lastAttempt(), sink);
+    return moveRetries.run(message, next -> attempt(handlers, next, sink));
   }
 
   private static Outcome attempt(Handlers handlers, ClientMessage message, XfrSink sink)
