@@ -123,8 +123,16 @@ public final class FeatureLevel {
   /// Zones can have scheduled and temporary changes.
   public static final int TIMED_CHANGES = 12;
 
+  /// Every leader sends heartbeats at the short interval of its profile, so that followers can use
+  /// short election timeouts.
+  public static final int FREQUENT_HEARTBEATS = 13;
+
+  /// Every node ensures that a late copy of a forwarded UPDATE has no effect, so that the UPDATE
+  /// can be sent to several holders.
+  public static final int HEDGED_UPDATES = 13;
+
   /// The highest feature level that this build supports.
-  public static final int CURRENT = 12;
+  public static final int CURRENT = 13;
 
   private FeatureLevel() {}
 
