@@ -13,7 +13,6 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.ElectionTimer;
-import org.apache.ratis.server.impl.ListenerTimer;
 import org.apache.ratis.server.impl.UnpromotedVotes;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -85,14 +84,6 @@ final class ElectionGuard {
     return last != null
         ? last
         : snapshot != null ? snapshot.getTermIndex() : TermIndex.INITIAL_VALUE;
-  }
-
-  /// Called before Ratis receives a configuration entry, which may promote this node to a voter.
-  void beforeConfiguration() {
-    var current = division.get();
-    if (current != null) {
-      ListenerTimer.end(current);
-    }
   }
 
   /// Called when a leader's stream of AppendEntries requests breaks.

@@ -33,6 +33,7 @@ import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.ListenerTimer;
 import org.jspecify.annotations.Nullable;
 
 /// Serves the [RaftMethods]: authorizes each request, and passes it to the Ratis server.
@@ -89,17 +90,17 @@ final class RaftService {
       AppendEntriesRequestProto request, PeerAccess.PeerPrincipal caller)
       throws IOException, StatusException {
     authorize(request.getServerRequest(), caller);
-    for (var entry : request.getEntriesList()) {
-      if (entry.hasConfigurationEntry()) {
-        votes.beforeConfiguration();
-      }
-    }
     if (request.getEntriesCount() == 0) {
       return server.appendEntriesAsync(request);
     }
     var division =
         server.getDivision(
             RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId()));
+    for (var entry : request.getEntriesList()) {
+      if (entry.hasConfigurationEntry()) {
+        ListenerTimer.end(division); // The entry may promote this node to a voter.
+      }
+    }
     var writes = ((RatisStateMachine) division.getStateMachine()).data();
     var log = division.getRaftLog();
     if (writes.isTruncating(log)) {

@@ -185,6 +185,7 @@ final class RatisMembersTest {
   void anElectionTimeoutDuringPromotionDoesNotDeadlock() throws Exception {
     cluster.start(3);
     follow("n3");
+    cluster.forgetDivision("n3");
     var slow = new SlowPromotion("n3");
     var logs = (LoggerContext) LoggerFactory.getILoggerFactory();
     logs.addTurboFilter(slow);
