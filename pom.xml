@@ -86,7 +86,7 @@
     <test.jit>-XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=5000 -XX:Tier4CompileThreshold=100000 -XX:Tier4BackEdgeThreshold=400000</test.jit>
     <!-- Replaces test.jit in modules whose tests need neither fast ciphers nor escape analysis. -->
     <test.jit.baseline>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m</test.jit.baseline>
-    <test.jvm.flags>-Xms512m -Xmx2g -XX:+UseSerialGC -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:-UsePerfData ${test.jit} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dswarmdns.shared-jvm=true -Dswarmdns.final-wait-millis=2000</test.jvm.flags>
+    <test.jvm.flags>-Xms512m -Xmx2g -XX:+UseSerialGC -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:-UsePerfData ${test.jit} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dswarmdns.shared-jvm=true -Dswarmdns.final-wait-millis=2000 -Dswarmdns.wan-heartbeat-millis=600</test.jvm.flags>
     <!-- The number of parallel JVMs for tests that mostly wait. A value above 1 requires Maven itself to run
          on JDK 25, as in scripts/test, because Surefire then loads the test classes to distribute them. -->
     <waiting.forks>1</waiting.forks>

@@ -194,6 +194,8 @@ public final class GroupReplica implements AutoCloseable {
     state.setUploadDirectory(opener.directory().resolveSibling(UPLOADS));
     state.setIxfrJournalFile(opener.directory().resolveSibling(EARLIER_STEPS));
     opener.suspendWhile(() -> isSuspended(opener));
+    opener.expectFrequentHeartbeatsWhile(
+        () -> settings.get().featureLevel() >= FeatureLevel.FREQUENT_HEARTBEATS);
     var log = opener.open();
     var marker = new ResyncMarker(opener.directory());
     catchUp.onLogOpened(log.status(), marker.isSet());

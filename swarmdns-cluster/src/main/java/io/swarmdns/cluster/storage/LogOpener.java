@@ -38,6 +38,7 @@ public final class LogOpener {
   private volatile String peerId = "";
   private volatile int highestUsed;
   private volatile BooleanSupplier suspended = () -> false;
+  private volatile BooleanSupplier hasFrequentHeartbeats = () -> false;
   private volatile Optional<SharedHeartbeats> heartbeats = Optional.empty();
 
   /// @param machine the state machine to which log entries are applied
@@ -70,6 +71,12 @@ public final class LogOpener {
   /// Combines this log's heartbeats with those of the node's other logs. Call this before [#open].
   public void shareHeartbeats(SharedHeartbeats shared) {
     heartbeats = Optional.of(shared);
+  }
+
+  /// Sets the condition under which no leader is a node of version 0.3.0, so that followers can use
+  /// short timeouts. Call this before [#open].
+  public void expectFrequentHeartbeatsWhile(BooleanSupplier condition) {
+    hasFrequentHeartbeats = condition;
   }
 
   /// Opens the node's existing log, or creates or joins a log if the node has none.
@@ -230,6 +237,7 @@ public final class LogOpener {
             new RaftPeerAccess(trust, suspended))
         .boundTo(options.binder())
         .sharing(heartbeats)
+        .expectingFrequentHeartbeats(hasFrequentHeartbeats)
         .with(options.wan() ? Timing.FAR : Timing.NEAR)
         .with(DiskReserve.of(options.freeBytesMin()));
   }

@@ -12,7 +12,6 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.impl.ElectionTimer;
 import org.apache.ratis.server.impl.UnpromotedVotes;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -24,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class ElectionGuard {
   private final LostLogTail lostTail;
   private final HardStateFile hardState;
+  private final LeaderMonitor leader;
   private final BooleanSupplier isWithdrawn;
   private final Supplier<RaftServer.@Nullable Division> division;
 
@@ -39,10 +39,12 @@ final class ElectionGuard {
   ElectionGuard(
       LostLogTail lostTail,
       HardStateFile hardState,
+      LeaderMonitor leader,
       BooleanSupplier isWithdrawn,
       Supplier<RaftServer.@Nullable Division> division) {
     this.lostTail = lostTail;
     this.hardState = hardState;
+    this.leader = leader;
     this.isWithdrawn = isWithdrawn;
     this.division = division;
   }
@@ -50,10 +52,15 @@ final class ElectionGuard {
   /// Responds to another node's vote request. A granted vote is persisted first.
   RequestVoteReplyProto vote(RequestVoteRequestProto request, VoteRpc ratis) throws IOException {
     requireParticipation();
+    if (request.getPreVote()) {
+      leader.awaitDecision();
+    }
     var own = answer(request);
     var reply = own.isPresent() ? own.get() : ratis.requestVote(request);
     if (reply.getServerReply().getSuccess()) {
       hardState.persistVote();
+    } else if (request.getPreVote()) {
+      leader.skipTurnOf(RaftPeerId.valueOf(request.getServerRequest().getRequestorId()));
     }
     return reply;
   }
@@ -86,18 +93,14 @@ final class ElectionGuard {
         : snapshot != null ? snapshot.getTermIndex() : TermIndex.INITIAL_VALUE;
   }
 
-  /// Called when a leader's stream of AppendEntries requests breaks.
-  void leaderDisconnected() {
-    var current = division.get();
-    if (current != null) {
-      ElectionTimer.startExactTimeout(current);
-    }
-  }
-
   /// Sends this node's vote request.
   RequestVoteReplyProto requestVote(RequestVoteRequestProto request, VoteRpc rpc)
       throws IOException {
     requireParticipation();
+    if (leader.isUnresponsiveLeader(RaftPeerId.valueOf(request.getServerRequest().getReplyId()))) {
+      // Ratis would wait for this response before it ends a lost election, or elects a witness.
+      throw new IOException("the former leader does not respond");
+    }
     if (!request.getPreVote()) {
       hardState.persistVote(); // A candidate votes for itself.
     }

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -81,6 +82,15 @@ final class FollowerQuorum {
     if (isMajority(responded, leader)) {
       confirmation.result.complete(null);
     }
+  }
+
+  /// Returns a heartbeat for a follower that has requested one, or empty unless this node
+  /// replicates to that follower.
+  Optional<AppendEntriesRequestProto> heartbeatFor(RaftPeerId follower) {
+    return replicators.stream()
+        .filter(replicator -> replicator.getFollowerId().equals(follower))
+        .flatMap(replicator -> replicator.requestedHeartbeat().stream())
+        .findAny();
   }
 
   /// Returns whether a majority of the voters has synced an entry, without counting the leader.

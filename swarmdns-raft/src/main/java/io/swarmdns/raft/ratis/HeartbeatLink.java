@@ -6,8 +6,10 @@ import io.netty.channel.EventLoop;
 import io.swarmdns.proto.HeartbeatsGrpc;
 import io.swarmdns.proto.IdleLogs;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 
 /// The stream of [SharedHeartbeats] to one node. After any failure or delay, the logs send their
@@ -23,8 +25,9 @@ final class HeartbeatLink {
   private final RaftStream<IdleLogs, IdleLogs> stream;
   private final List<HeartbeatLease> leases = new ArrayList<>();
 
-  /// The leases in the request that awaits its response.
-  private List<HeartbeatLease> sent = List.of();
+  /// The leases in each request that awaits its response, oldest first. A round trip can be longer
+  /// than the heartbeat interval.
+  private final Queue<List<HeartbeatLease>> sent = new ArrayDeque<>();
 
   private boolean isLate;
   private boolean isClosed;
@@ -71,7 +74,8 @@ final class HeartbeatLink {
       return;
     }
     scheduleHeartbeat();
-    if (sent.isEmpty()) {
+    var oldestAge = timing.heartbeatInterval().multipliedBy(sent.size());
+    if (oldestAge.compareTo(timing.electionMin().dividedBy(2)) < 0) {
       send();
     } else if (stream.silentNanos(now) > timing.requestTimeout().toNanos()) {
       close();
@@ -83,9 +87,9 @@ final class HeartbeatLink {
 
   private void send() {
     isLate = false;
-    sent = List.copyOf(leases);
+    sent.add(List.copyOf(leases));
     var request = IdleLogs.newBuilder();
-    sent.forEach(lease -> request.addLogs(lease.log()));
+    leases.forEach(lease -> request.addLogs(lease.log()));
     try {
       stream.send(request.build());
     } catch (StatusRuntimeException _) {
@@ -94,14 +98,13 @@ final class HeartbeatLink {
   }
 
   private void onResponse(IdleLogs rejected) {
-    for (var lease : sent) {
+    for (var lease : sent.remove()) {
       if (rejected.getLogsList().contains(lease.log())) {
         lease.end();
       } else if (!isLate) {
         lease.acknowledge();
       }
     }
-    sent = List.of();
   }
 
   void close() {

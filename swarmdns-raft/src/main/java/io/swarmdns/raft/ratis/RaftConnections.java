@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -74,38 +75,57 @@ final class RaftConnections implements AutoCloseable {
     }
   }
 
-  /// Makes a unary call to the recipient that the request's header names, and waits for the
-  /// response.
-  <Q, R> R call(MethodDescriptor<Q, R> method, RaftRpcRequestProto header, Q request)
-      throws IOException {
+  /// Opens the connection to a peer unless it is open, so that a later call needs no TLS handshake.
+  /// Does not block.
+  void connect(RaftPeer peer) {
+    try {
+      var _ = add(peer).retryingChannel().getState(true);
+    } catch (IOException _) {
+      // The log has been closed.
+    }
+  }
+
+  /// Starts a unary call to the recipient that the request's header names.
+  <Q, R> CompletableFuture<R> start(
+      MethodDescriptor<Q, R> method, RaftRpcRequestProto header, Q request) throws IOException {
     var id = RaftPeerId.valueOf(header.getReplyId());
     var peer = peers.get(id);
     if (peer == null) {
       throw new IOException("the address of " + id + " is unknown");
     }
-    var channel = peer.channel(Purpose.REQUESTS);
-    if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
-      channel.enterIdle(); // Otherwise the call fails without a new connection attempt.
-    }
+    var channel = peer.retryingChannel();
     var response =
         ClientCalls.futureUnaryCall(
             channel.newCall(method, CallOptions.DEFAULT.withDeadlineAfter(timeout)), request);
-    // The call must outlive an interrupted caller, because an election ends before its requests
-    // time out.
+    var result = new CompletableFuture<R>();
     response.addListener(
         () -> {
           if (hasTimedOut(response)) {
             peer.disconnect(channel);
           }
+          if (response.state() == Future.State.SUCCESS) {
+            result.complete(response.resultNow());
+          } else {
+            result.completeExceptionally(response.exceptionNow());
+          }
         },
         Runnable::run);
+    return result;
+  }
+
+  /// Makes a unary call, and waits for the response. The call outlives an interrupted caller,
+  /// because an election ends before its requests time out.
+  <Q, R> R call(MethodDescriptor<Q, R> method, RaftRpcRequestProto header, Q request)
+      throws IOException {
+    var response = start(method, header, request);
     try {
       return response.get(
           2 * timeout.toMillis(),
           TimeUnit.MILLISECONDS); // Once closed, the event loop delivers no result.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IOException("interrupted while waiting for " + id, e);
+      throw new IOException(
+          "interrupted while waiting for " + header.getReplyId().toStringUtf8(), e);
     } catch (ExecutionException | TimeoutException e) {
       var trailers = Status.trailersFromThrowable(e);
       if (trailers != null
@@ -153,6 +173,16 @@ final class RaftConnections implements AutoCloseable {
         throw new IOException("the replicated log is closed");
       }
       return channels.computeIfAbsent(purpose, _ -> open(loop()));
+    }
+
+    /// Returns the channel for requests, which after a failure would otherwise reject calls without
+    /// a new connection attempt.
+    private ManagedChannel retryingChannel() throws IOException {
+      var channel = channel(Purpose.REQUESTS);
+      if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
+        channel.enterIdle();
+      }
+      return channel;
     }
 
     /// Opens a connection that the caller must close.

@@ -13,6 +13,7 @@ import org.apache.ratis.proto.RaftProtos.GroupManagementRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftClientReplyProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
@@ -20,14 +21,15 @@ import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.thirdparty.com.google.protobuf.Parser;
 
-/// The gRPC methods of the log port. They are wire-compatible with the `ratis-grpc` module, which
-/// earlier releases use.
+/// The gRPC methods of the log port. Except for [#REQUEST_HEARTBEAT], they are wire-compatible with
+/// the `ratis-grpc` module, which earlier releases use.
 ///
 /// The other methods of that module are deliberately missing. With the client and admin methods, a
 /// node could append unvalidated entries or change the membership.
 final class RaftMethods {
   static final String RAFT_SERVICE = "ratis.grpc.RaftServerProtocolService";
   static final String ADMIN_SERVICE = "ratis.grpc.AdminProtocolService";
+  static final String LEADER_SERVICE = "swarmdns.v1.RaftLeader";
 
   /// The trailer that carries the class name of a failure.
   static final Metadata.Key<String> EXCEPTION_TYPE =
@@ -68,6 +70,14 @@ final class RaftMethods {
           ADMIN_SERVICE + "/groupManagement",
           GroupManagementRequestProto.parser(),
           RaftClientReplyProto.parser());
+
+  /// A follower's request for a heartbeat; see [LeaderMonitor]. Nodes of version 0.3.0 reject it.
+  static final MethodDescriptor<RaftRpcRequestProto, AppendEntriesRequestProto> REQUEST_HEARTBEAT =
+      method(
+          MethodType.UNARY,
+          LEADER_SERVICE + "/RequestHeartbeat",
+          RaftRpcRequestProto.parser(),
+          AppendEntriesRequestProto.parser());
 
   private RaftMethods() {}
 

@@ -32,6 +32,7 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.ListenerTimer;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,7 @@ final class RaftService {
   private final PeerAccess access;
   private final GroupAccess groups;
   private final ElectionGuard votes;
+  private final FollowerQuorum followers;
   private final SnapshotReceiver snapshots;
   private final DeniedCallLogger denials = new DeniedCallLogger();
 
@@ -54,11 +56,17 @@ final class RaftService {
         throws IOException, StatusException;
   }
 
-  RaftService(RaftServer server, PeerAccess access, GroupAccess groups, ElectionGuard votes) {
+  RaftService(
+      RaftServer server,
+      PeerAccess access,
+      GroupAccess groups,
+      ElectionGuard votes,
+      FollowerQuorum followers) {
     this.server = server;
     this.access = access;
     this.groups = groups;
     this.votes = votes;
+    this.followers = followers;
     this.snapshots = new SnapshotReceiver(server);
   }
 
@@ -74,6 +82,10 @@ final class RaftService {
             .build(),
         ServerServiceDefinition.builder(RaftMethods.ADMIN_SERVICE)
             .addMethod(RaftMethods.JOIN_OR_LEAVE, calls(this::joinOrLeave))
+            .build(),
+        ServerServiceDefinition.builder(RaftMethods.LEADER_SERVICE)
+            .addMethod(
+                CallExecutors.nonBlocking(RaftMethods.REQUEST_HEARTBEAT), calls(this::heartbeat))
             .build());
   }
 
@@ -122,6 +134,18 @@ final class RaftService {
     return Status.UNAVAILABLE
         .withDescription("the entries are not on disk yet")
         .asRuntimeException();
+  }
+
+  private CompletableFuture<AppendEntriesRequestProto> heartbeat(
+      RaftRpcRequestProto request, PeerAccess.PeerPrincipal caller) throws StatusException {
+    authorize(request, caller);
+    var heartbeat = followers.heartbeatFor(RaftPeerId.valueOf(request.getRequestorId()));
+    if (heartbeat.isEmpty()) {
+      throw Status.FAILED_PRECONDITION
+          .withDescription("this node does not replicate to the caller")
+          .asException();
+    }
+    return CompletableFuture.completedFuture(heartbeat.get());
   }
 
   private CompletableFuture<RequestVoteReplyProto> vote(
@@ -191,7 +215,7 @@ final class RaftService {
     private final ServerCall<Q, R> call;
     private final RequestHandler<Q, R> handler;
     private PeerAccess.@Nullable PeerPrincipal caller;
-    private volatile boolean hasSentHeaders;
+    private boolean hasSentHeaders;
     private volatile boolean isClosed;
 
     CallListener(ServerCall<Q, R> call, RequestHandler<Q, R> handler) {
@@ -246,17 +270,6 @@ final class RaftService {
     public void onHalfClose() {
       if (!isUnary()) {
         close(Status.OK, new Metadata());
-      }
-    }
-
-    @Override
-    public void onCancel() {
-      // Only an authorized request gets a response, and thus headers.
-      if (hasSentHeaders
-          && call.getMethodDescriptor()
-              .getFullMethodName()
-              .equals(RaftMethods.APPEND.getFullMethodName())) {
-        votes.leaderDisconnected();
       }
     }
 

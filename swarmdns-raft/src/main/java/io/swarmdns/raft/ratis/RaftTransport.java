@@ -121,7 +121,7 @@ public final class RaftTransport implements ServerFactory, RaftServerRpc {
 
   @Override
   public RaftServerRpc newRaftServerRpc(RaftServer server) {
-    var service = new RaftService(server, options.access(), groups, votes);
+    var service = new RaftService(server, options.access(), groups, votes, quorum);
     services.addAll(service.definitions());
     options.heartbeats().map(service::definition).ifPresent(services::add);
     return this;

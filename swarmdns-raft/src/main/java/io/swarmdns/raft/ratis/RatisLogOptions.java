@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
@@ -23,6 +24,8 @@ import javax.net.ssl.X509ExtendedTrustManager;
 ///   renewed
 /// @param trust validates the certificates of other nodes
 /// @param access determines the peer IDs that each caller may use
+/// @param hasFrequentHeartbeats tests whether every possible leader keeps to the
+///   [Timing#heartbeatInterval]
 public record RatisLogOptions(
     Path directory,
     String peerId,
@@ -37,12 +40,16 @@ public record RatisLogOptions(
     Snapshots snapshots,
     Bounds bounds,
     DiskReserve diskReserve,
-    Optional<SharedHeartbeats> heartbeats) {
+    Optional<SharedHeartbeats> heartbeats,
+    BooleanSupplier hasFrequentHeartbeats) {
   /// The timeouts of the Raft protocol.
   ///
-  /// @param electionMin the lower bound of the randomized election timeout. The heartbeat interval
-  ///   is half of this value
-  /// @param electionMax the upper bound of the randomized election timeout
+  /// @param heartbeatInterval the longest time between a leader's requests to a follower. It
+  ///   determines the timeouts of the [LeaderMonitor]
+  /// @param electionMin the lower bound of the randomized election timeout, which applies while no
+  ///   leader is known
+  /// @param electionMax the upper bound of that timeout. A leader also steps down if it has had no
+  ///   majority for this long
   /// @param stepDownWait the time that a former leader waits before starting an election, if it
   ///   stepped down because it could not reach a majority
   /// @param requestTimeout the timeout of one RPC to another member
@@ -51,6 +58,7 @@ public record RatisLogOptions(
   /// @param startTimeout the base timeout for opening the log; time proportional to the log's size
   ///   is added
   public record Timing(
+      Duration heartbeatInterval,
       Duration electionMin,
       Duration electionMax,
       Duration stepDownWait,
@@ -61,6 +69,7 @@ public record RatisLogOptions(
     /// elections on busy machines.
     public static final Timing NEAR =
         new Timing(
+            Duration.ofMillis(150),
             Duration.ofMillis(300),
             Duration.ofMillis(600),
             Duration.ofMillis(500),
@@ -68,10 +77,12 @@ public record RatisLogOptions(
             Duration.ofSeconds(60),
             Duration.ofSeconds(60));
 
-    /// Timeouts for nodes in different regions, with a network latency of up to 100 ms. Opening a
-    /// TLS connection takes three times that latency.
+    /// Timeouts for nodes in different regions, with a round trip of up to 300 ms. Opening a TLS
+    /// connection takes three round trips. Tests set a longer heartbeat interval, so that a busy
+    /// machine causes no election.
     public static final Timing FAR =
         new Timing(
+            Duration.ofMillis(Long.getLong("swarmdns.wan-heartbeat-millis", 200)),
             Duration.ofMillis(1200),
             Duration.ofMillis(2400),
             Duration.ofMillis(2000),
@@ -81,14 +92,20 @@ public record RatisLogOptions(
 
     /// All heartbeats of a node are sent at the same moments, which saves wake-ups.
     long nextHeartbeatNanos(long nowNanos) {
-      long interval = electionMin.toNanos() / 2;
+      long interval = heartbeatInterval.toNanos();
       return nowNanos - Math.floorMod(nowNanos, interval) + interval;
     }
 
-    /// @throws IllegalArgumentException unless `0 < electionMin < electionMax`
+    /// @throws IllegalArgumentException unless `0 < 2 * heartbeatInterval <= electionMin <
+    ///   electionMax`
     public Timing {
-      if (electionMin.isNegative() || electionMin.isZero()) {
-        throw new IllegalArgumentException("electionMin must be positive: " + electionMin);
+      if (!heartbeatInterval.isPositive()
+          || electionMin.compareTo(heartbeatInterval.multipliedBy(2)) < 0) {
+        throw new IllegalArgumentException(
+            "heartbeatInterval "
+                + heartbeatInterval
+                + " must be positive, and at most half of electionMin "
+                + electionMin);
       }
       if (electionMax.compareTo(electionMin) <= 0) {
         throw new IllegalArgumentException(
@@ -164,6 +181,14 @@ public record RatisLogOptions(
     return port == 0;
   }
 
+  /// Returns the heartbeat interval that a follower can expect. For a leader of version 0.3.0, it
+  /// is half of the shortest election timeout.
+  Duration leaderHeartbeatInterval() {
+    return hasFrequentHeartbeats.getAsBoolean()
+        ? timing.heartbeatInterval()
+        : timing.electionMin().dividedBy(2);
+  }
+
   RecoveryInterceptor interceptor() {
     return new RecoveryInterceptor(access::recovery, access::isSuspended);
   }
@@ -198,7 +223,8 @@ public record RatisLogOptions(
         Snapshots.DEFAULT,
         Bounds.DEFAULT,
         DiskReserve.DEFAULT,
-        Optional.empty());
+        Optional.empty(),
+        () -> false);
   }
 
   /// Returns a copy with different timeouts.
@@ -228,6 +254,16 @@ public record RatisLogOptions(
 
   /// Returns a copy that combines its heartbeats with those of other logs while it is idle.
   public RatisLogOptions sharing(Optional<SharedHeartbeats> shared) {
+    return withHeartbeats(shared, hasFrequentHeartbeats);
+  }
+
+  /// Returns a copy with a different condition for [#hasFrequentHeartbeats].
+  public RatisLogOptions expectingFrequentHeartbeats(BooleanSupplier condition) {
+    return withHeartbeats(heartbeats, condition);
+  }
+
+  private RatisLogOptions withHeartbeats(
+      Optional<SharedHeartbeats> shared, BooleanSupplier areFrequent) {
     return new RatisLogOptions(
         directory,
         peerId,
@@ -242,7 +278,8 @@ public record RatisLogOptions(
         snapshots,
         bounds,
         diskReserve,
-        shared);
+        shared,
+        areFrequent);
   }
 
   private RatisLogOptions copy(
@@ -265,6 +302,7 @@ public record RatisLogOptions(
         newSnapshots,
         newBounds,
         newReserve,
-        heartbeats);
+        heartbeats,
+        hasFrequentHeartbeats);
   }
 }

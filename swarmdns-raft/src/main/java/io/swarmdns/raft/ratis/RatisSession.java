@@ -65,6 +65,7 @@ final class RatisSession
   private final RatisRequests requests;
   private final RatisSubmitter submitter;
   private final RaftConnections connections;
+  private final LeaderMonitor leaderMonitor;
   private final MemberChanger memberChanger;
   private final Proposals proposals;
   private final FollowerQuorum quorum = new FollowerQuorum();
@@ -138,6 +139,7 @@ final class RatisSession
     this.closing = full.isPresent();
     this.requests = new RatisRequests(options.peerId(), options.group());
     this.connections = new RaftConnections(options);
+    this.leaderMonitor = new LeaderMonitor(options, connections, () -> division);
     this.memberChanger = new MemberChanger(options, requests, connections);
     this.proposals =
         new Proposals(options.bounds().entries(), options.bounds().bytes(), System::nanoTime);
@@ -163,7 +165,8 @@ final class RatisSession
             options,
             connections,
             new GroupAccess(options, this),
-            new ElectionGuard(lostTail, hardState, writeMonitor::isWithdrawn, () -> division),
+            new ElectionGuard(
+                lostTail, hardState, leaderMonitor, writeMonitor::isWithdrawn, () -> division),
             quorum,
             writeMonitor);
     try {
@@ -198,6 +201,7 @@ final class RatisSession
       throw e;
     }
     options.heartbeats().ifPresent(shared -> shared.register(requests.group(), this));
+    leaderMonitor.start();
     poller.start(() -> monitor.run(this::poll));
   }
 
@@ -234,6 +238,7 @@ final class RatisSession
     }
     persistHardState(current);
     hasApplySignal = hasApplySignal || ApplySignal.install(current);
+    leaderMonitor.connectToMembers(current);
   }
 
   private void persistHardState(RaftServer.Division current) throws IOException {
@@ -528,6 +533,7 @@ final class RatisSession
       }
     }
     timer.shutdownNow();
+    leaderMonitor.close();
     options.heartbeats().ifPresent(shared -> shared.unregister(this));
     var current = division;
     try (hardState) {

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -110,7 +111,7 @@ final class Replicator extends LogAppenderBase {
     this.writes = writes;
     term = server.getInfo().getCurrentTerm();
     loop = peer.loop();
-    heartbeatNanos = timing.electionMin().toNanos() / 2;
+    heartbeatNanos = timing.heartbeatInterval().toNanos();
     timeoutNanos = timing.requestTimeout().toNanos();
   }
 
@@ -166,6 +167,15 @@ final class Replicator extends LogAppenderBase {
   /// one.
   boolean hasResponseFrom(long callId) {
     return recognizedCallId >= callId;
+  }
+
+  /// Returns a heartbeat that the follower has requested, or empty if the follower has not
+  /// responded recently. Requested heartbeats must not hide a lasting failure of replication.
+  Optional<AppendEntriesRequestProto> requestedHeartbeat() {
+    long silentMillis = getFollower().getLastRpcResponseTime().elapsedTimeMs();
+    return isRunning() && silentMillis < options.timing().electionMax().toMillis()
+        ? Optional.of(newRequest(List.of(), null))
+        : Optional.empty();
   }
 
   long term() {

@@ -56,6 +56,7 @@ final class RatisCluster implements LogCluster, AutoCloseable {
   /// this JVM collects garbage or waits for a processor.
   static final Timing TIMING =
       new Timing(
+          Timing.NEAR.heartbeatInterval().multipliedBy(2),
           Timing.NEAR.electionMin().multipliedBy(2),
           Timing.NEAR.electionMax().multipliedBy(2),
           Timing.NEAR.stepDownWait(),
@@ -218,8 +219,8 @@ final class RatisCluster implements LogCluster, AutoCloseable {
     return (RatisEngine) field(field(node(id).log, "session"), "engine");
   }
 
-  /// Puts a node into the state just after it has joined, in which its session has not yet
-  /// noticed the Raft group.
+  /// Puts a node into the state just after it has joined, in which its session has not yet noticed
+  /// the Raft group.
   void forgetDivision(String id) throws ReflectiveOperationException {
     accessible(RatisSession.class, "division").set(field(node(id).log, "session"), null);
   }

@@ -95,7 +95,7 @@ final class TrainingCluster implements AutoCloseable {
     return new ClusterFiles(Files.createDirectories(directory.resolve(name)));
   }
 
-  /// The long timeouts of the `wan` profile prevent elections on a slow machine.
+  /// The longer timeouts of the `wan` profile make elections on a slow machine rare.
   private Configuration configure(String name, Path zones) throws Exception {
     apiPort = freePorts(5);
     var text =

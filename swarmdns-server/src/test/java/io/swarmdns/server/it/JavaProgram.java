@@ -43,7 +43,7 @@ public record JavaProgram(String launcher, String mainClass, Optional<Path> inst
       "-XX:-UseG1GC -XX:+UseSerialGC -Xms96m -Xmx256m -XX:TieredStopAtLevel=1"
           + " -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining -XX:ArchiveRelocationMode=0"
           + " -XX:+UseTransparentHugePages -Xlog:pagesize=off -Dswarmdns.shared-jvm=true"
-          + " -Dswarmdns.final-wait-millis=2000";
+          + " -Dswarmdns.final-wait-millis=2000 -Dswarmdns.wan-heartbeat-millis=600";
 
   /// Longer than the timeout of `swarmctl`, which reports more about the cause.
   private static final Duration COMMAND_TIMEOUT = Poll.TIMEOUT.plusSeconds(30);

@@ -1,16 +1,29 @@
 package org.apache.ratis.server.impl;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.Timestamp;
 
-/// Controls a follower's election timer.
+/// Reads and controls a follower's election timer.
 ///
 /// This class is in a Ratis package because it needs package-private access. It is specific to the
 /// Ratis version in the root POM. Thread-safe.
 public final class ElectionTimer {
   private ElectionTimer() {}
+
+  /// A follower's leader, and the last restart of its election timer.
+  public record Contact(RaftPeerId leader, long term, Timestamp time) {
+    /// Returns the time since the contact.
+    public Duration silence() {
+      return Duration.ofNanos(time.elapsedTime().toLong(TimeUnit.NANOSECONDS));
+    }
+  }
 
   /// Records a heartbeat without taking a lock. Returns false if the server follows no leader.
   public static boolean restart(RaftServer.Division division) {
@@ -20,40 +33,51 @@ public final class ElectionTimer {
         .isPresent();
   }
 
-  /// Starts an election after one election timeout, unless a leader is in contact then. Does not
-  /// block.
-  ///
-  /// Ratis only checks for silence after each sleep of a whole timeout, so it can take two
-  /// timeouts. That tolerance suits a slow leader, but wastes time if the leader's process has
-  /// ended.
-  public static void startExactTimeout(RaftServer.Division division) {
+  /// Returns the last contact with the leader, without taking a lock. The result is empty unless
+  /// the server is a voting follower that knows a leader, and is not processing one of its
+  /// requests.
+  public static Optional<Contact> lastContact(RaftServer.Division division) {
     var server = (RaftServerImpl) division;
-    Thread.ofPlatform()
-        .daemon()
-        .name(server.getId() + "-election-timer")
-        .start(() -> {
-          try {
-            server.getRandomElectionTimeout().sleep();
-            startElectionIfSilent(server);
-          } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-          }
-        });
+    var leader = server.getInfo().getLeaderId();
+    var follower = idleFollower(server);
+    if (leader == null || follower.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Contact(leader, server.getInfo().getCurrentTerm(), follower.get().getLastRpcTime()));
   }
 
-  /// Applies the conditions of the timer of Ratis, with the minimum timeout.
-  private static void startElectionIfSilent(RaftServerImpl server) {
+  /// Makes the server forget its leader, unless there has been another contact. Ratis then grants
+  /// pre-votes, although its own timeout has not expired.
+  ///
+  /// @return whether the leader was forgotten
+  public static boolean forgetLeader(RaftServer.Division division, Contact last) {
+    var server = (RaftServerImpl) division;
+    synchronized (server) { // Ratis holds this lock while changing the leader.
+      if (!lastContact(server).equals(Optional.of(last))) {
+        return false;
+      }
+      server.getState().setLeader(null, "the leader is silent");
+      return true;
+    }
+  }
+
+  /// Starts an election with a pre-vote, unless the server has found a leader or a later term.
+  public static void startElection(RaftServer.Division division, long term) {
+    var server = (RaftServerImpl) division;
     synchronized (server) { // Ratis holds this lock while changing the role.
-      var follower = server.getRole().getFollowerState().orElse(null);
-      if (follower != null
-          && server.isRunning()
-          && server.getInfo().isFollower()
-          && follower.getOutstandingOp() == 0
-          && !follower.isCurrentLeaderValid()
-          && !follower.lostMajorityHeartbeatsRecently()) {
+      if (idleFollower(server).isPresent()
+          && server.getInfo().getLeaderId() == null
+          && server.getInfo().getCurrentTerm() == term) {
         server.changeToCandidate(false);
       }
     }
+  }
+
+  private static Optional<FollowerState> idleFollower(RaftServerImpl server) {
+    return server.isRunning() && server.getInfo().isFollower()
+        ? server.getRole().getFollowerState().filter(follower -> follower.getOutstandingOp() == 0)
+        : Optional.empty();
   }
 
   /// Starts an election at once if no other member votes, because no other leader can exist.
