@@ -57,6 +57,9 @@ final class GroupAccess {
     /// Returns the newest configuration, whether committed or not. Empty while this node has no
     /// log.
     Collection<LogMember> members();
+
+    /// Called when this node has joined the Raft group, before the leader receives the response.
+    void joined();
   }
 
   GroupAccess(RatisLogOptions options, LogView logView) {
@@ -79,6 +82,13 @@ final class GroupAccess {
       case GROUPREMOVE -> leaveDenial(request.getGroupRemove(), caller);
       case OP_NOT_SET -> Optional.of("the request is neither a join request nor a leave request");
     };
+  }
+
+  /// Called after Ratis has executed an allowed request, before the response is sent.
+  void onExecuted(GroupManagementRequestProto request) {
+    if (request.hasGroupAdd()) {
+      logView.joined();
+    }
   }
 
   /// Returns whether a request is addressed to a peer ID other than this node's. Such a request is

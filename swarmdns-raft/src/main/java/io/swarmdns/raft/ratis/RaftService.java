@@ -182,6 +182,7 @@ final class RaftService {
     }
     return server
         .groupManagementAsync(ClientProtoUtils.toGroupManagementRequest(keeping.build()))
+        .whenComplete((_, _) -> groups.onExecuted(request))
         .thenApply(ClientProtoUtils::toRaftClientReplyProto);
   }
 

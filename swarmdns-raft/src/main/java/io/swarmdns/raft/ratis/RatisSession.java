@@ -194,8 +194,11 @@ final class RatisSession
   private void start(long logBytes) throws IOException {
     try {
       engine().start(logBytes);
-      division = engine().division().orElse(null);
-      engine().division().ifPresent(ElectionTimer::skipIfSoleVoter);
+      var existing = engine().division();
+      if (existing.isPresent()) {
+        division = existing.get();
+        ElectionTimer.skipIfSoleVoter(existing.get());
+      }
     } catch (IOException | RuntimeException e) {
       close();
       throw e;
@@ -215,13 +218,8 @@ final class RatisSession
 
   /// Polls for the state changes that Ratis does not report through callbacks.
   private void poll() throws IOException {
-    if (division == null) {
-      division = engine().division().orElse(null);
-    }
     var current = division;
     if (current == null || closing) {
-      // Keep polling frequently, because this node can be added to the Raft group at any time.
-      poller.markActive();
       return;
     }
     leadership.reconcile(current.getInfo().isLeader(), current.getInfo().getCurrentTerm());
@@ -496,6 +494,16 @@ final class RatisSession
       failed("Ratis closed the log unexpectedly", null);
     } else {
       removed();
+    }
+  }
+
+  @Override
+  public void joined() {
+    try {
+      division = engine().division().orElse(null);
+      poller.markActive();
+    } catch (IOException e) {
+      failed("cannot join the Raft group", e);
     }
   }
 

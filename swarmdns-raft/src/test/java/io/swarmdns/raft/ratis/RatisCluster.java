@@ -219,12 +219,6 @@ final class RatisCluster implements LogCluster, AutoCloseable {
     return (RatisEngine) field(field(node(id).log, "session"), "engine");
   }
 
-  /// Puts a node into the state just after it has joined, in which its session has not yet noticed
-  /// the Raft group.
-  void forgetDivision(String id) throws ReflectiveOperationException {
-    accessible(RatisSession.class, "division").set(field(node(id).log, "session"), null);
-  }
-
   /// Reads a private field.
   static Object field(Object owner, String name) throws ReflectiveOperationException {
     return Objects.requireNonNull(accessible(owner.getClass(), name).get(owner));

@@ -1,6 +1,7 @@
 package io.swarmdns.raft.ratis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -182,10 +183,18 @@ final class RatisMembersTest {
   }
 
   @Test
+  void aNewMemberKnowsItsGroupAsSoonAsItHasBeenAdded() throws Exception {
+    cluster.start(1);
+    for (var id : List.of("n1", "n2", "n3")) {
+      cluster.change(new MemberChange.Add(cluster.join(id)));
+      assertFalse(cluster.log(id).members().isEmpty());
+    }
+  }
+
+  @Test
   void anElectionTimeoutDuringPromotionDoesNotDeadlock() throws Exception {
     cluster.start(3);
     follow("n3");
-    cluster.forgetDivision("n3");
     var slow = new SlowPromotion("n3");
     var logs = (LoggerContext) LoggerFactory.getILoggerFactory();
     logs.addTurboFilter(slow);
