@@ -30,7 +30,6 @@ import io.swarmdns.cluster.replica.HolderChannels;
 import io.swarmdns.cluster.replica.LeaderContact;
 import io.swarmdns.cluster.replica.LocalGroup;
 import io.swarmdns.cluster.replica.LocalGroups;
-import io.swarmdns.cluster.replica.LostChangesReport;
 import io.swarmdns.cluster.replica.Peers;
 import io.swarmdns.cluster.status.ClusterSummary;
 import io.swarmdns.cluster.status.NodeState;
@@ -61,7 +60,6 @@ import io.swarmdns.system.TaskMonitor;
 import io.swarmdns.zone.store.Freshness;
 import io.swarmdns.zone.store.ServedZones;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -266,7 +264,6 @@ public final class ClusterNode implements AutoCloseable {
   }
 
   private void onStateChanged(NodeState next) {
-
     var now = joined;
     if (now != null) {
       now.gossip().publishState(next);
@@ -547,29 +544,8 @@ public final class ClusterNode implements AutoCloseable {
     return duplicates.isDuplicate();
   }
 
-  /// The address of a second process that has recently authenticated as this node.
-  public Optional<String> recentDuplicate() {
-    return duplicates.recentDuplicate();
-  }
-
-  /// Returns the warnings about a second cluster that a recovery has created.
-  public List<Problem> secondCluster() {
-    return recovery.warnings();
-  }
-
-  /// Returns the reason why this node cannot write a report of lost changes at present.
-  public Optional<String> exportFailure() {
-    return recovery
-        .failure()
-        .or(() ->
-            groups.all().stream()
-                .flatMap(held -> held.group().exportFailure().stream())
-                .findFirst());
-  }
-
-  /// The reports of changes that the cluster has lost after a disk rollback or a recovery.
-  public List<Path> lostChanges() {
-    return LostChangesReport.reports(files.lostChanges());
+  public RecoveryFindings recoveryFindings() {
+    return new RecoveryFindings(recovery, duplicates, groups, files);
   }
 
   /// Closes the connections of revoked nodes and administrators. Cheap if there are none.

@@ -204,7 +204,7 @@ final class ClusterServices {
     monitoring.addTaskFailures(node::failures);
     monitoring.addProblems(node.routes()::warnings);
     monitoring.addProblems(node::hostNameProblems);
-    monitoring.addProblems(() -> RecoveryWarnings.of(node));
+    monitoring.addProblems(() -> RecoveryWarnings.of(node.recoveryFindings()));
     monitoring.addProblems(this::logProblems);
     monitoring.addProblem(this::diskProblem);
     monitoring.addProblems(

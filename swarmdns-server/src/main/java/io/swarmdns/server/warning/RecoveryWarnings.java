@@ -2,7 +2,7 @@ package io.swarmdns.server.warning;
 
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
-import io.swarmdns.cluster.node.ClusterNode;
+import io.swarmdns.cluster.node.RecoveryFindings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,11 +13,11 @@ public final class RecoveryWarnings {
   private RecoveryWarnings() {}
 
   /// Returns the problems that recoveries, copied disks and lost changes have caused on a node.
-  public static List<Problem> of(ClusterNode node) {
-    var problems = new ArrayList<>(node.secondCluster());
-    node.exportFailure().map(RecoveryWarnings::ofExportFailure).ifPresent(problems::add);
-    node.recentDuplicate().map(RecoveryWarnings::ofDuplicate).ifPresent(problems::add);
-    ofLostChanges(node.lostChanges()).ifPresent(problems::add);
+  public static List<Problem> of(RecoveryFindings findings) {
+    var problems = new ArrayList<>(findings.secondCluster());
+    findings.exportFailure().map(RecoveryWarnings::ofExportFailure).ifPresent(problems::add);
+    findings.recentDuplicate().map(RecoveryWarnings::ofDuplicate).ifPresent(problems::add);
+    ofLostChanges(findings.lostChanges()).ifPresent(problems::add);
     return problems;
   }
 
