@@ -1,5 +1,6 @@
 package io.swarmdns.server.daemon;
 
+import io.swarmdns.peer.channel.HostResolver;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.zone.steer.AddressGuard;
@@ -8,7 +9,6 @@ import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -46,19 +46,14 @@ final class ControlPorts implements Predicate<InetSocketAddress> {
     for (var node : nodes.get()) {
       boolean isSwarm = AddressGuard.isControlPort(socket.getPort(), node.getControlPort());
       // If a node advertises a host name, its cluster ports are refused at every address.
-      if ((isSwarm || isHttp) && address(node).map(socket.getAddress()::equals).orElse(isSwarm)) {
+      if ((isSwarm || isHttp)
+          && HostResolver.literal(node.getSwarmHost())
+              .map(socket.getAddress()::equals)
+              .orElse(isSwarm)) {
         return true;
       }
     }
     return false;
-  }
-
-  private static Optional<InetAddress> address(NodeMetadata node) {
-    try {
-      return Optional.of(InetAddress.ofLiteral(node.getSwarmHost()));
-    } catch (IllegalArgumentException _) {
-      return Optional.empty();
-    }
   }
 
   private static boolean isLocal(InetAddress address) {
