@@ -4,6 +4,8 @@
 # shellcheck source=scripts/lib/test-tools.sh
 . scripts/lib/test-tools.sh
 
+# shellcheck disable=SC2034 # used by the scripts that source this file
+readonly LAST_RELEASE=ff01bc7b # 0.3.0
 readonly THIS_BUILD=$PWD/target/soak/this
 readonly OTHER_BUILD=$PWD/target/soak/other
 

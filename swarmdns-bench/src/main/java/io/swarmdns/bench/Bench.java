@@ -1,5 +1,6 @@
 package io.swarmdns.bench;
 
+import io.swarmdns.bench.availability.ElectionsSoak;
 import io.swarmdns.bench.backup.BackupBench;
 import io.swarmdns.bench.backup.BackupSoak;
 import io.swarmdns.bench.backup.DisasterRecoverySoak;
@@ -120,6 +121,7 @@ import picocli.CommandLine.Spec;
       PartitionsSoak.class,
       HostileClusterSoak.class,
       FaultsSoak.class,
+      ElectionsSoak.class,
       UpgradeSoak.class,
       AnycastSoak.class,
       BackupSoak.class,

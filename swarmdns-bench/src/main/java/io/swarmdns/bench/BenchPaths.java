@@ -49,6 +49,11 @@ public record BenchPaths(Path project, Path install) {
     return target().resolve("silent").toAbsolutePath();
   }
 
+  /// The program that delays packets between network namespaces (`delayline.c`).
+  public Path delayLine() {
+    return target().resolve("delayline").toAbsolutePath();
+  }
+
   public Path powerCut() {
     return target().resolve("powercut").toAbsolutePath();
   }

@@ -135,7 +135,11 @@ public final class NetworkNamespaces implements AutoCloseable {
   /// Returns the prefix that makes a command run in a node's namespace. `ip netns exec` would also
   /// copy the mounts, and so keep the other nodes' file systems in use.
   public List<String> execPrefix(int node) {
-    return List.of("nsenter", "--net=/run/netns/" + namespace(node));
+    return List.of("nsenter", "--net=" + namespaceFile(node));
+  }
+
+  String namespaceFile(int node) {
+    return "/run/netns/" + namespace(node);
   }
 
   /// Runs a command in a node's namespace.

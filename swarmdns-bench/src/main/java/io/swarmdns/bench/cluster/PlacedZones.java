@@ -45,8 +45,30 @@ public record PlacedZones(
       origins.add(origin);
       groupOf.put(origin, admin.zone(origin).getGroup());
     }
+    return awaitServed(cluster, origins, groupOf);
+  }
+
+  /// Creates placement groups with one zone each, and waits until every node answers queries for
+  /// every zone.
+  public static PlacedZones createOnePerGroup(BenchCluster cluster, int groups, int copies)
+      throws IOException, StatusException, InterruptedException {
+    spread(cluster.node(0).admin(), groups, copies);
+    var origins = new ArrayList<String>();
+    var groupOf = new HashMap<String, Integer>();
+    for (int group = 1; group <= groups; group++) {
+      String origin = "g" + group + ".placed.test.";
+      cluster.edit(RecordEdits.createInGroup(origin, group));
+      origins.add(origin);
+      groupOf.put(origin, group);
+    }
+    return awaitServed(cluster, origins, groupOf);
+  }
+
+  private static PlacedZones awaitServed(
+      BenchCluster cluster, List<String> origins, Map<String, Integer> groupOf)
+      throws IOException, StatusException, InterruptedException {
     var byNumber = new HashMap<Integer, GroupInfo>();
-    admin.groups().forEach(group -> byNumber.put(group.getGroup(), group));
+    cluster.node(0).admin().groups().forEach(group -> byNumber.put(group.getGroup(), group));
     var made = new PlacedZones(origins, groupOf, byNumber);
     made.awaitAnswers(cluster);
     return made;

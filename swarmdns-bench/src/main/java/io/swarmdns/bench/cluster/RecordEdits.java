@@ -39,6 +39,13 @@ public final class RecordEdits {
     return request(Changeset.newBuilder().addZones(zone), Wait.LIVE);
   }
 
+  /// Returns a request that creates a minimal zone in the given placement group.
+  public static EditRequest createInGroup(String origin, int group) {
+    var request = create(origin).toBuilder();
+    request.getChangesetBuilder().getZonesBuilder(0).setGroup(group);
+    return request.build();
+  }
+
   /// Returns a request that creates several zones.
   ///
   /// @param texts each zone's contents in zone-file format, by origin

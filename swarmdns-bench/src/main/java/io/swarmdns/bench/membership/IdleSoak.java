@@ -37,12 +37,12 @@ public final class IdleSoak extends ClusterBenchCommand {
   @Option(
       names = "--minutes",
       description = "duration of the measurement in minutes; default: ${DEFAULT-VALUE}")
-  int minutes = 10;
+  double minutes = 10;
 
   @Option(
       names = "--rest",
       description = "minutes to wait before the measurement; default: ${DEFAULT-VALUE}")
-  int rest = 1;
+  double rest = 1;
 
   @Option(
       names = "--threads",
@@ -72,13 +72,13 @@ public final class IdleSoak extends ClusterBenchCommand {
       if (groups > 1) {
         PlacedZones.spread(cluster.node(0).admin(), groups, COPIES);
       }
-      TimeUnit.MINUTES.sleep(rest);
+      TimeUnit.SECONDS.sleep(Math.round(rest * 60));
       var before = new ArrayList<Usage>();
       for (BenchNode node : cluster.nodes()) {
         before.add(Usage.of(node));
       }
       long startNanos = System.nanoTime();
-      TimeUnit.MINUTES.sleep(minutes);
+      TimeUnit.SECONDS.sleep(Math.round(minutes * 60));
       var leader = cluster.leader().map(BenchNode::name).orElse("");
       double seconds = (System.nanoTime() - startNanos) / 1e9;
       for (int i = 0; i < nodes; i++) {

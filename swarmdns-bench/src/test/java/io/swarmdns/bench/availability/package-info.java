@@ -1,0 +1,4 @@
+@NullMarked
+package io.swarmdns.bench.availability;
+
+import org.jspecify.annotations.NullMarked;
