@@ -5,7 +5,9 @@ import io.grpc.CallOptions;
 import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
 import io.grpc.MethodDescriptor;
+import io.grpc.Status;
 import io.grpc.StatusException;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.ChangeResult;
@@ -176,12 +178,31 @@ public record ApiEditSubmitter(ApiCall call) {
     return io.swarmdns.authority.edit.EditRequest.newId(call.cluster().random());
   }
 
+  private static boolean hasNext(Iterator<EditProgress> answers) {
+    try {
+      return answers.hasNext();
+    } catch (StatusRuntimeException e) {
+      if (e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) {
+        throw unknownOutcome(String.valueOf(e.getStatus().getDescription()));
+      }
+      throw e;
+    }
+  }
+
+  private static ApiException unknownOutcome(String reason) {
+    return new ApiException(
+        504,
+        "it is unknown whether the change was committed ("
+            + reason
+            + "); check the zone before retrying");
+  }
+
   private static ChangeResult outcome(Iterator<EditProgress> answers) {
     var result = ChangeResult.newBuilder();
     var committed = Committed.getDefaultInstance();
     var live = LiveOutcome.getDefaultInstance();
     var warnings = new LinkedHashSet<TextProblem>();
-    while (answers.hasNext()) {
+    while (hasNext(answers)) {
       var progress = answers.next();
       switch (progress.getProgressCase()) {
         case COMMITTED -> committed = progress.getCommitted();
@@ -189,12 +210,7 @@ public record ApiEditSubmitter(ApiCall call) {
         case LIVE -> live = progress.getLive();
         case IMPORTING -> warnings.addAll(progress.getImporting().getDiagnosticsList());
         case REFUSED -> throw ApiException.of(progress.getRefused());
-        case UNKNOWN ->
-            throw new ApiException(
-                504,
-                "it is unknown whether the change was committed ("
-                    + progress.getUnknown()
-                    + "); check the zone before retrying");
+        case UNKNOWN -> throw unknownOutcome(progress.getUnknown());
         case NODE, PROGRESS_NOT_SET -> {}
       }
     }

@@ -6,8 +6,13 @@ import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /// Forwards a call to another node message by message, with flow control in both directions. Never
 /// blocks.
@@ -27,6 +32,7 @@ final class CallProxy<Q, R> extends ServerCall.Listener<Q> {
   private boolean ended;
   private boolean halfClosed;
   private boolean hasFurtherMessages;
+  private @Nullable Future<?> firstResponseTimer;
 
   /// Flow control: whether requests are paused until the target node is ready, and whether
   /// responses are paused until the client is ready.
@@ -60,6 +66,22 @@ final class CallProxy<Q, R> extends ServerCall.Listener<Q> {
       call.halfClose();
     } else {
       requestNext();
+    }
+  }
+
+  /// Ends the call with the given status unless the first response arrives in time. Later responses
+  /// have no time limit.
+  synchronized void limitFirstResponse(
+      ScheduledExecutorService timer, Duration timeout, Status status) {
+    firstResponseTimer =
+        timer.schedule(() -> failIfUnanswered(status), timeout.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  private synchronized void failIfUnanswered(Status status) {
+    if (!answered && !ended) {
+      ended = true;
+      outbound.cancel("the node did not respond in time", null);
+      inbound.close(status, new Metadata());
     }
   }
 
@@ -153,6 +175,9 @@ final class CallProxy<Q, R> extends ServerCall.Listener<Q> {
           return;
         }
         ended = true;
+        if (firstResponseTimer != null) {
+          firstResponseTimer.cancel(false); // The timer would keep the request in memory.
+        }
         inbound.close(statusForCaller(status), new Metadata());
       }
     }

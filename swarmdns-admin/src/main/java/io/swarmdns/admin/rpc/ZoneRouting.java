@@ -8,10 +8,15 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import io.grpc.Status;
+import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.EditRequest;
+import io.swarmdns.proto.EndTimedChangeRequest;
 import io.swarmdns.proto.HistoryRequest;
 import io.swarmdns.proto.ImportRequest;
+import io.swarmdns.proto.TimedEditRequest;
+import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.IntPredicate;
@@ -24,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 /// @param isLocal tests whether this node holds a placement group
 public record ZoneRouting(AdminContext context, OperationTable operations, IntPredicate isLocal)
     implements ServerInterceptor {
+  /// The time for a holder's first response to a change by HTTP. Longer than the holder's own
+  /// attempts to commit.
+  private static final Duration HTTP_CHANGE_TIMEOUT = LeaderClient.EDIT_TIMEOUT.plusSeconds(2);
 
   @Override
   public <Q, R> ServerCall.Listener<Q> interceptCall(
@@ -59,6 +67,21 @@ public record ZoneRouting(AdminContext context, OperationTable operations, IntPr
     return request.hasGroup() ? request.getGroup() : locator.groupOrRoot(request.getOrigin());
   }
 
+  private static boolean isHttpChange(Object message) {
+    return switch (message) {
+      case EditRequest edit -> edit.getWaitIsBudget();
+      case TimedEditRequest timed -> isHttpChange(timed.getEdit());
+      case EndTimedChangeRequest end -> isHttpChange(end.getEdit());
+      default -> false;
+    };
+  }
+
+  private static Status silent(int group) {
+    return Status.DEADLINE_EXCEEDED.withDescription(
+        "a node that holds placement group %d did not respond within %d s"
+            .formatted(group, HTTP_CHANGE_TIMEOUT.toSeconds()));
+  }
+
   /// Waits for the first message of a call, and then routes the call.
   private final class RoutingListener<Q, R> extends ForwardingServerCallListener<Q> {
     private final ServerCall<Q, R> call;
@@ -86,6 +109,9 @@ public record ZoneRouting(AdminContext context, OperationTable operations, IntPr
       } else {
         var proxy = new CallProxy<>(call, message, nodes, RemoteGroupClient.unreachable(group));
         delegate = proxy;
+        if (isHttpChange(message)) {
+          proxy.limitFirstResponse(context.timer(), HTTP_CHANGE_TIMEOUT, silent(group));
+        }
         proxy.start();
       }
     }

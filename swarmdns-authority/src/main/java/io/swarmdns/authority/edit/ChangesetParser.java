@@ -40,6 +40,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.IntBinaryOperator;
 
@@ -199,7 +200,9 @@ public final class ChangesetParser {
       // The message names only the origin, and the receiving node has selected the view.
       var id =
           zoneId(request.getChangeset().getZones(0).getOrigin()).withOrigin(update.zone().origin());
-      var zone = new ZoneEditRequest.DnsUpdate(id, update.operations());
+      var fenceIndex =
+          request.hasFenceIndex() ? OptionalLong.of(request.getFenceIndex()) : OptionalLong.empty();
+      var zone = new ZoneEditRequest.DnsUpdate(id, update.operations(), fenceIndex);
       return request(
           request, ZoneScope.of(request), InView.all(id, update.prerequisites()), List.of(zone));
     } catch (UpdateRefused e) {

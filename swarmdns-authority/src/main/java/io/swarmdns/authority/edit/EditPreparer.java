@@ -73,7 +73,7 @@ final class EditPreparer {
       if (done.isPresent()) {
         return new Repeated(EditQueue.outcome(done.get(), true));
       }
-      var tooOld = checkAge(request);
+      var tooOld = checkAge(request).or(() -> LateCopies.rejection(request, state));
       if (tooOld.isPresent()) {
         return new Invalid(tooOld.get());
       }

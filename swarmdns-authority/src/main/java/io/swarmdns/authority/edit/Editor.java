@@ -97,6 +97,9 @@ public final class Editor {
 
   private boolean stalled;
 
+  /// The request ID of the edit that is validated again once no entry is in flight.
+  private @Nullable ByteString postponed;
+
   private long lastTimeMillis;
 
   /// Creates an editor.
@@ -372,6 +375,9 @@ public final class Editor {
     if (!(task instanceof Task.Edit edit)) {
       return batch.tasks.isEmpty();
     }
+    if (edit.requestId().equals(postponed) && !entriesInFlight.isEmpty()) {
+      return false;
+    }
     return (entriesInFlight.isEmpty() && batch.tasks.isEmpty())
         || !preparer.needsEmptyPipeline(edit.request());
   }
@@ -392,7 +398,7 @@ public final class Editor {
         }
       }
       case EditPreparer.Repeated(var outcome) -> queue.finish(edit, outcome);
-      case EditPreparer.Invalid(var rejection) -> rejections.addInvalid(edit, rejection);
+      case EditPreparer.Invalid(var rejection) -> addRejection(edit, rejection, batch);
       case EditPreparer.Deferred(var evidence) -> {
         var _ =
             evidence.whenComplete(
@@ -402,6 +408,22 @@ public final class Editor {
         stalled = true;
         queue.finish(edit, notLeader());
       }
+    }
+  }
+
+  /// Passes a rejection to the [RejectionQueue], or adds it to the batch if the log must record it.
+  private void addRejection(Task.Edit edit, EditOutcome rejection, Batch batch) {
+    var changeset = LateCopies.recordOf(edit.request(), rejection).orElse(null);
+    if (changeset == null || preparer.checkSize(changeset).isPresent()) {
+      rejections.addInvalid(edit, rejection);
+    } else if (entriesInFlight.isEmpty()) {
+      batch.changesets.addChangesets(changeset);
+      batch.tasks.add(edit);
+      batch.bytes += changeset.getSerializedSize();
+    } else {
+      // The rejection may depend on an entry that is never committed.
+      postponed = edit.requestId();
+      queue.resume(edit);
     }
   }
 

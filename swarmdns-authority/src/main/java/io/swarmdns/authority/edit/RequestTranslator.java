@@ -70,7 +70,7 @@ record RequestTranslator(GroupContents state, EditPolicy policy) {
     var origin = zone.origin();
     return switch (edit) {
       case ZoneEditRequest.Incremental incremental -> authored(request, incremental);
-      case ZoneEditRequest.DnsUpdate(var _, var operations) ->
+      case ZoneEditRequest.DnsUpdate(var _, var operations, _) ->
           new ZoneChange.Dynamic(origin, operations);
       case ZoneEditRequest.Difference(var _, var difference, boolean hasOverrides, _) ->
           new ZoneChange.Update(

@@ -12,6 +12,7 @@ import io.swarmdns.zone.store.ZoneVersion;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /// The change that a changeset requests for one zone.
@@ -51,7 +52,14 @@ public sealed interface ZoneEditRequest {
   }
 
   /// Applies the operations of a dynamic update (RFC 2136).
-  record DnsUpdate(ZoneId zone, List<EditOperation> operations) implements ZoneEditRequest {
+  ///
+  /// @param fenceIndex present if several holders may submit the update; see [LateCopies]
+  record DnsUpdate(ZoneId zone, List<EditOperation> operations, OptionalLong fenceIndex)
+      implements ZoneEditRequest {
+    public DnsUpdate(ZoneId zone, List<EditOperation> operations) {
+      this(zone, operations, OptionalLong.empty());
+    }
+
     public DnsUpdate {
       operations = List.copyOf(operations);
     }

@@ -191,6 +191,9 @@ final class ChangesetApplier {
   ///
   /// @param timeMillis the entry's timestamp
   ApplyResult apply(long index, long timeMillis, FinishedChangeset changeset, Settings settings) {
+    if (changeset.hasRefused()) {
+      return new ApplyResult.Denied(index, changeset.getRefused());
+    }
     var refused = published ? Optional.<Refused>empty() : commit(changeset);
     ApplyResult result;
     if (refused.isPresent()) {

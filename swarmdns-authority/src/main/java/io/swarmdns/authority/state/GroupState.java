@@ -66,6 +66,7 @@ public final class GroupState extends GroupContents implements LogStateMachine {
 
   private volatile Optional<AuditListener> audit = Optional.empty();
   private final RequestLedger ledger = new RequestLedger();
+  private final ZoneArrivals arrivals = new ZoneArrivals();
   private final LineageTracker lineage = new LineageTracker();
 
   private final ChangesetApplier applier;
@@ -281,6 +282,18 @@ public final class GroupState extends GroupContents implements LogStateMachine {
     return ledger.forgottenUntilMillis();
   }
 
+  /// Returns whether this log has reached an index, and knows the outcomes of all later requests
+  /// for a zone. A zone that has arrived later may have had requests in another placement group.
+  public boolean knowsOutcomesAfter(ZoneId zone, long index) {
+    long forgotten = ledger.forgottenUntilIndex();
+    long reached = visibleIndex();
+    // After a restore, the oldest outcomes have the indexes of the former log.
+    boolean isFromFormerLog = forgotten > reached;
+    return index <= reached
+        && arrivals.latest(zone) <= index
+        && (isFromFormerLog || forgotten <= index);
+  }
+
   /// Sets the file in which this node saves the IXFR journal. The journal holds the zone history
   /// that does not fit into snapshots. Without a file, the journal is lost when the node stops.
   public void setIxfrJournalFile(Path file) {
@@ -394,6 +407,11 @@ public final class GroupState extends GroupContents implements LogStateMachine {
       return before.get();
     }
     var result = applier.apply(index, entry.getTimeMillis(), changeset, settings);
+    for (var zone : changeset.getZonesList()) {
+      if (result instanceof ApplyResult.Done && !zone.hasBefore()) {
+        arrivals.add(ZoneMessages.zone(zone.getOrigin()), index);
+      }
+    }
     if (result instanceof ApplyResult.Done && audit.isPresent() && changeset.getZonesCount() > 0) {
       audited.add(AuditEntries.of(index, entry, changeset));
     }
@@ -544,6 +562,7 @@ public final class GroupState extends GroupContents implements LogStateMachine {
       restored.moveHistoriesTo(zones);
       ixfrJournal.ifPresent(file -> zones.restoreJournal(file.read()));
       ledger.replaceBy(restored.requests());
+      arrivals.reset(last.index());
       uploads.clear();
       defect = null;
       level = restored.level();
@@ -589,6 +608,7 @@ public final class GroupState extends GroupContents implements LogStateMachine {
     store.commitInViews(removalsExcept(_ -> false));
     zones.clear();
     ledger.replaceBy(Map.of());
+    arrivals.reset(0);
     uploads.clear();
     defect = null;
     level = FeatureLevel.FIRST;

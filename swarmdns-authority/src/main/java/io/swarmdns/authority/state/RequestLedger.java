@@ -73,6 +73,11 @@ public final class RequestLedger {
     return forgottenUntilMillis;
   }
 
+  /// The log index up to which outcomes might have been discarded.
+  synchronized long forgottenUntilIndex() {
+    return byRequest.isEmpty() ? 0 : byRequest.firstEntry().getValue().message().getIndex();
+  }
+
   /// Discards the oldest outcomes until the limits on age and number are met.
   private void forget(long nowMillis) {
     var oldestFirst = byRequest.values().iterator();

@@ -238,6 +238,92 @@ final class EditorTest {
     assertTrue(assertInstanceOf(EditOutcome.Committed.class, outcome.join()).repeated());
   }
 
+  private void setFeatureLevel(int level) {
+    var setting =
+        Setting.newBuilder()
+            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))
+            .setFeatureLevel(level);
+    assertCommitted(
+        editor.submit(
+            SettingsChange.newBuilder().setRequestId(requestId()).addSet(setting).build()));
+  }
+
+  /// Submits a copy of an UPDATE that adds an address, if the name `www` exists.
+  private CompletableFuture<EditOutcome> forwardedCopy(ByteString request, long fenceIndex)
+      throws ChangesetRefused {
+    var update =
+        ByteString.fromHex(
+            "000028000001000100010000" // header
+                + "076578616d706c65036f72670000060001" // zone
+                + "03777777c00c00ff00ff000000000000" // prerequisite
+                + "0162c00c000100010000003c0004c0000209"); // b A 192.0.2.9
+    var changeset =
+        Changeset.newBuilder()
+            .setRequestId(request)
+            .addZones(ZoneEdit.newBuilder().setOrigin(ZONE));
+    return editor.submit(
+        parser.parse(
+            SubmitRequest.newBuilder()
+                .setChangeset(changeset)
+                .setAllZonesAllowed(true)
+                .setUpdate(update)
+                .setFenceIndex(fenceIndex)
+                .build()));
+  }
+
+  @Test
+  void aLateCopyIsRejectedAfterItsOutcomeWasForgotten() throws ChangesetRefused {
+    setFeatureLevel(FeatureLevel.HEDGED_UPDATES);
+    var request = requestId();
+    long fence = state.visibleIndex();
+    assertEquals(Refused.Kind.PRECONDITION, refusal(forwardedCopy(request, fence)));
+    assertCommitted(edit(anotherAddress(), ByteString.EMPTY));
+    assertEquals(Refused.Kind.PRECONDITION, refusal(forwardedCopy(request, fence)));
+
+    now = now.plusMillis(RequestLedger.RETENTION_MILLIS + 1);
+    assertCommitted(setAddress(requestId(), "192.0.2.2", now));
+    assertEquals(Refused.Kind.EXPIRED, refusal(forwardedCopy(request, fence)));
+    assertCommitted(forwardedCopy(request, state.visibleIndex()));
+  }
+
+  /// The zone may have been in another placement group, which has applied the UPDATE.
+  @Test
+  void aLateCopyIsRejectedAfterTheZoneHasLeftAndReturned() throws ChangesetRefused {
+    setFeatureLevel(FeatureLevel.HEDGED_UPDATES);
+    long fence = state.visibleIndex();
+    assertCommitted(edit(ZoneEdit.newBuilder().setRemove(true), ByteString.EMPTY));
+    assertCommitted(edit(creation(), ByteString.EMPTY));
+    assertEquals(Refused.Kind.EXPIRED, refusal(forwardedCopy(requestId(), fence)));
+  }
+
+  @Test
+  void aFenceFromAnotherLogIsRejected() throws ChangesetRefused {
+    setFeatureLevel(FeatureLevel.HEDGED_UPDATES);
+    assertEquals(
+        Refused.Kind.EXPIRED, refusal(forwardedCopy(requestId(), state.visibleIndex() + 1)));
+  }
+
+  @Test
+  void noRejectionIsLoggedWhileANodeCouldNotReadIt() throws ChangesetRefused {
+    setFeatureLevel(FeatureLevel.HEDGED_UPDATES - 1);
+    long index = state.visibleIndex();
+    assertEquals(Refused.Kind.EXPIRED, refusal(forwardedCopy(requestId(), index)));
+    assertEquals(index, state.visibleIndex());
+  }
+
+  @Test
+  void aRejectionIsLoggedOnlyAfterTheEntriesInFlight() throws ChangesetRefused {
+    setFeatureLevel(FeatureLevel.HEDGED_UPDATES);
+    var other =
+        Changeset.newBuilder()
+            .setRequestId(requestId())
+            .addZones(creation().setOrigin("other.example."));
+    var _ = editor.submit(parser.parse(other.build(), "alice", ZoneScope.ALL));
+    var copy = forwardedCopy(requestId(), state.visibleIndex());
+    assertEquals(1, log.inFlight.size(), "entries in flight");
+    assertEquals(Refused.Kind.PRECONDITION, refusal(copy));
+  }
+
   /// Applying the request again would undo newer edits.
   @Test
   void anExpiredRequestIsNotAppliedAgain() throws ChangesetRefused {

@@ -28,8 +28,8 @@ import java.util.function.Supplier;
 /// try them in turn.
 ///
 /// A call waits until its holder has replied to a scout. If a later holder replies first, the call
-/// fails without having been sent. Sending it to both would be faster, but a holder that was only
-/// paused could then apply a change long after its client has seen the result. Thread-safe.
+/// fails without having been sent. A holder that was only paused could otherwise apply a change
+/// long after its client has seen the result. Thread-safe.
 public record HolderChannels(
     Supplier<? extends Collection<Member>> members,
     BiFunction<String, HostPort, Channel> channels,

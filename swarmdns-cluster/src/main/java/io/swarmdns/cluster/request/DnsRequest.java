@@ -87,6 +87,18 @@ record DnsRequest(
     return message.length >= HEADER_BYTES && opcode(message) == OPCODE_UPDATE;
   }
 
+  /// Returns an UPDATE for the same zone without prerequisites and operations.
+  static byte[] emptyUpdate(byte[] update) {
+    int zoneSectionEnd = DomainName.end(update, HEADER_BYTES, update.length) + 4;
+    byte[] empty = Arrays.copyOf(update, zoneSectionEnd);
+    Arrays.fill(empty, 6, HEADER_BYTES, (byte) 0); // PRCOUNT, UPCOUNT and ADCOUNT
+    return empty;
+  }
+
+  static boolean isServfail(byte[] response) {
+    return response.length >= HEADER_BYTES && (response[3] & 0xf) == Rcode.SERVFAIL;
+  }
+
   private static int opcode(byte[] message) {
     return message[2] >> 3 & 15;
   }

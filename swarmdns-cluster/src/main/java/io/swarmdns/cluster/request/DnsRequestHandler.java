@@ -99,7 +99,8 @@ public record DnsRequestHandler(
     UNANSWERED,
     /// The message is left to the query engine, which rejects it.
     MALFORMED,
-    /// An UPDATE has met a move of its zone. Nothing was applied or sent, so the caller repeats it.
+    /// An UPDATE has met a move of its zone, or its fence is outdated. Nothing was applied or sent,
+    /// so the caller repeats it.
     MOVING,
     /// The response is incomplete.
     FAILED
@@ -167,6 +168,8 @@ public record DnsRequestHandler(
     var forwarded =
         Optional.of(message)
             .filter(DnsRequest::isUpdate)
+            // A primary server would not recognize the copies of an UPDATE.
+            .filter(_ -> asReceived.fence().isEmpty())
             .flatMap(DnsRequest::parse)
             .flatMap(update ->
                 forwards.forward(

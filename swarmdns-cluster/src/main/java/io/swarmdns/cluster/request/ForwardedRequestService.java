@@ -50,7 +50,9 @@ public final class ForwardedRequestService extends RequestsGrpc.RequestsImplBase
         query.hasBudgetMillis()
             ? ResponseBudget.remaining(Duration.ofMillis(query.getBudgetMillis()))
             : fresh.budget();
-    return new ClientMessage(fresh.bytes(), client, nonce, budget, query.getRepeatsIfMoving());
+    var fence = Optional.of(query.getFence()).filter(_ -> query.hasFence());
+    return new ClientMessage(
+        fresh.bytes(), client, nonce, budget, query.getRepeatsIfMoving(), fence);
   }
 
   /// Returns the request with the addresses to use for views and ACL checks. Addresses that a
@@ -92,8 +94,18 @@ public final class ForwardedRequestService extends RequestsGrpc.RequestsImplBase
     return anonymous;
   }
 
+  private RequestAnswer.Builder newAnswer(RelayedQuery query) {
+    var answer = RequestAnswer.newBuilder();
+    return query.hasFence()
+        ? answer.setFence(handler.get().updates().renewed(query.getFence()))
+        : answer;
+  }
+
   private void answer(RelayedQuery query, String node, ResponseStream<RequestAnswer> responses) {
     try {
+      if (query.hasFence()) {
+        handler.get().updates().prepareFor(query.getFence());
+      }
       var end =
           handler
               .get()
@@ -101,7 +113,7 @@ public final class ForwardedRequestService extends RequestsGrpc.RequestsImplBase
                   trusted(query, node),
                   message -> {
                     responses.sendBlocking(
-                        RequestAnswer.newBuilder()
+                        newAnswer(query)
                             .setMessage(UnsafeByteOperations.unsafeWrap(message))
                             .build());
                     return true;
@@ -109,7 +121,13 @@ public final class ForwardedRequestService extends RequestsGrpc.RequestsImplBase
       switch (end) {
         case ANSWERED, UNANSWERED -> responses.complete();
         case MALFORMED, FAILED -> responses.fail(Status.UNAVAILABLE);
-        case MOVING -> responses.fail(Status.ABORTED);
+        case MOVING -> {
+          if (query.hasFence()) {
+            responses.complete(newAnswer(query).build());
+          } else {
+            responses.fail(Status.ABORTED);
+          }
+        }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -4,8 +4,8 @@ import io.swarmdns.cluster.request.DnsRequestHandler.Outcome;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 
-/// Repeats an UPDATE while its zone moves to another placement group. Each attempt has the same
-/// request ID. Thread-safe.
+/// Repeats an UPDATE while its zone moves to another placement group, or after its fence was
+/// renewed. Each attempt has the same request ID. Thread-safe.
 final class MoveRetries {
   private static final Duration PAUSE = Duration.ofMillis(50);
 

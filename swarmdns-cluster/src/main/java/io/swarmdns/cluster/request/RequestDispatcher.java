@@ -169,9 +169,12 @@ public final class RequestDispatcher implements Relay {
       throws InterruptedException {
     var zone = handlers.local().route(message);
     var holders = handlers.forwarder().targets(zone);
-    var forwarded = handlers.forwarder().forward(holders, message, sink);
-    if (forwarded.isPresent()) {
-      return forwarded.get();
+    if (zone.isPresent() && !holders.isEmpty()) {
+      var forwarded =
+          handlers.forwarder().forward(zone.get().id(), zone.get().group(), holders, message, sink);
+      if (forwarded.isPresent()) {
+        return forwarded.get();
+      }
     }
     // Waiting for a move does not help if the holders are unreachable.
     boolean isLocal = holders.isEmpty() && zone.filter(it -> it.held() != null).isPresent();

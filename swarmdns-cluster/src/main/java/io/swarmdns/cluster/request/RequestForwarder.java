@@ -8,25 +8,62 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import io.swarmdns.authority.leader.LeaderClient;
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.xfrout.XfrSink;
 import io.swarmdns.cluster.replica.HolderChannels;
+import io.swarmdns.cluster.request.DnsRequest.RequestType;
 import io.swarmdns.cluster.request.DnsRequestHandler.Outcome;
+import io.swarmdns.peer.channel.GatedCall;
 import io.swarmdns.proto.RelayedQuery;
 import io.swarmdns.proto.RequestsGrpc;
+import io.swarmdns.proto.UpdateFence;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Freshness;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.Zone;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
-/// Forwards a request to a node that holds the zone.
-///
-/// @param zones the table of all zones that are known to this node
-public record RequestForwarder(ServedZones zones, HolderChannels holders) {
-  /// Longer than a holder's own attempts to commit an UPDATE. A transfer has no timeout, because
-  /// its duration depends on the zone and on the client.
-  private static final Duration UPDATE_TIMEOUT = LeaderClient.EDIT_TIMEOUT.plusSeconds(2);
+/// Forwards a request to a node that holds the zone. Thread-safe.
+public final class RequestForwarder {
+  private final ServedZones zones;
+  private final HolderChannels holders;
+  private final Supplier<Settings> settings;
+  private final Timeouts timeouts;
+
+  /// The positions that a holder of each placement group has reported last.
+  private final Map<Integer, UpdateFence> fences = new ConcurrentHashMap<>();
+
+  /// A transfer has no timeout, because its duration depends on the zone and on the client.
+  ///
+  /// @param hedge the time after which the next holder also gets an UPDATE
+  /// @param update longer than a holder's own attempts to commit an UPDATE
+  /// @param query the time for each holder to answer a signed query or a NOTIFY
+  record Timeouts(Duration hedge, Duration update, Duration query) {
+    static final Timeouts DEFAULT =
+        new Timeouts(
+            Duration.ofMillis(500),
+            LeaderClient.EDIT_TIMEOUT.plusSeconds(2),
+            Duration.ofSeconds(3));
+  }
+
+  /// @param zones the table of all zones that are known to this node
+  public RequestForwarder(ServedZones zones, HolderChannels holders, Supplier<Settings> settings) {
+    this(zones, holders, settings, Timeouts.DEFAULT);
+  }
+
+  RequestForwarder(
+      ServedZones zones, HolderChannels holders, Supplier<Settings> settings, Timeouts timeouts) {
+    this.zones = zones;
+    this.holders = holders;
+    this.settings = settings;
+    this.timeouts = timeouts;
+  }
 
   /// Returns the nodes to which a request should be forwarded, because this node does not hold the
   /// zone or its copy may be outdated. The list is empty if the request should be handled locally.
@@ -45,35 +82,78 @@ public record RequestForwarder(ServedZones zones, HolderChannels holders) {
         .orElse(List.of());
   }
 
-  /// Forwards a request to the first of the nodes that accepts it, and passes the response to
-  /// `sink`. Blocks.
+  /// Forwards a request to the nodes, and passes the response to `sink`. Blocks.
   ///
+  /// @param group the zone's placement group
   /// @return empty if no node has responded
-  Optional<Outcome> forward(List<Channel> nodes, ClientMessage message, XfrSink sink)
+  Optional<Outcome> forward(
+      ZoneId zone, int group, List<Channel> nodes, ClientMessage message, XfrSink sink)
+      throws InterruptedException {
+    var now = settings.get();
+    // An older holder ignores the fence, and so does the primary server of a secondary zone. The
+    // last attempt cannot renew its fence.
+    boolean mayHedge =
+        DnsRequest.isUpdate(message.bytes())
+            && now.featureLevel() >= FeatureLevel.HEDGED_UPDATES
+            && now.primarySource(zone).isEmpty()
+            && message.repeatsIfMoving();
+    return mayHedge
+        ? forwardHedged(fence(group, now), nodes, message, sink)
+        : forwardInTurn(nodes, message, sink);
+  }
+
+  private UpdateFence fence(int group, Settings now) {
+    var reported = fences.getOrDefault(group, UpdateFence.getDefaultInstance());
+    return reported.toBuilder()
+        .setGroup(group)
+        .setSettingsIndex(Math.max(reported.getSettingsIndex(), now.order().applied()))
+        .setRequiredIndex(now.order().latest())
+        .build();
+  }
+
+  private Optional<Outcome> forwardHedged(
+      UpdateFence fence, List<Channel> nodes, ClientMessage message, XfrSink sink)
+      throws InterruptedException {
+    var answer =
+        new HedgedUpdate(timeouts.hedge(), timeouts.update())
+            .send(nodes, () -> query(message).setFence(fence).build())
+            .orElse(null);
+    if (answer == null) {
+      return Optional.empty();
+    }
+    fences.put(fence.getGroup(), answer.getFence());
+    if (answer.getMessage().isEmpty()) {
+      return Optional.of(Outcome.MOVING);
+    }
+    sink.send(answer.getMessage().toByteArray());
+    return Optional.of(Outcome.ANSWERED);
+  }
+
+  private Optional<Outcome> forwardInTurn(List<Channel> nodes, ClientMessage message, XfrSink sink)
       throws InterruptedException {
     var attempt = message;
     for (var node : nodes) {
       try {
-        return Optional.of(forward(node, attempt, sink));
+        return Optional.of(forwardTo(node, attempt, sink));
       } catch (StatusRuntimeException e) {
         var code = e.getStatus().getCode();
         if (code == Status.Code.ABORTED && attempt.repeatsIfMoving()) {
           return Optional.of(Outcome.MOVING);
         }
-        if (code == Status.Code.DEADLINE_EXCEEDED) {
+        if (code == Status.Code.DEADLINE_EXCEEDED && DnsRequest.isUpdate(message.bytes())) {
           break; // The client has given up, and may have sent later changes.
         }
-        // The failed node may have applied the request, and another group would not recognize its
-        // ID.
-        attempt = message.lastAttempt();
+        if (!GatedCall.wasNotSent(e.getStatus())) {
+          // The failed node may have applied the request, and another group would not recognize its
+          // ID.
+          attempt = message.lastAttempt();
+        }
       }
     }
     return Optional.empty();
   }
 
-  /// @throws StatusRuntimeException if the call has failed before any response
-  private Outcome forward(Channel node, ClientMessage message, XfrSink sink)
-      throws InterruptedException {
+  private RelayedQuery.Builder query(ClientMessage message) {
     var client = message.client();
     var query =
         RelayedQuery.newBuilder()
@@ -89,17 +169,30 @@ public record RequestForwarder(ServedZones zones, HolderChannels holders) {
             .setRegion(zones.steering().region())
             .setWay(RelayedQuery.Way.valueOf(client.transport().name()));
     client.options().ifPresent(query::setOptions);
-    var options =
-        DnsRequest.isUpdate(message.bytes())
-            ? CallOptions.DEFAULT.withDeadlineAfter(UPDATE_TIMEOUT)
-            : CallOptions.DEFAULT;
+    return query;
+  }
+
+  private CallOptions callOptions(ClientMessage message) {
+    if (DnsRequest.isUpdate(message.bytes())) {
+      return CallOptions.DEFAULT.withDeadlineAfter(timeouts.update());
+    }
+    var type =
+        DnsRequest.parse(message.bytes()).map(DnsRequest::requestType).orElse(RequestType.QUERY);
+    return type == RequestType.AXFR || type == RequestType.IXFR
+        ? CallOptions.DEFAULT
+        : CallOptions.DEFAULT.withDeadlineAfter(timeouts.query());
+  }
+
+  /// @throws StatusRuntimeException if the call has failed before any response
+  private Outcome forwardTo(Channel node, ClientMessage message, XfrSink sink)
+      throws InterruptedException {
     boolean answered = false;
     var call = Context.current().withCancellation();
     var outside = call.attach();
     try {
       var answers =
           ClientCalls.blockingServerStreamingCall(
-              node, RequestsGrpc.getAnswerMethod(), options, query.build());
+              node, RequestsGrpc.getAnswerMethod(), callOptions(message), query(message).build());
       while (answers.hasNext()) {
         answered = true;
         if (!sink.send(answers.next().getMessage().toByteArray())) {

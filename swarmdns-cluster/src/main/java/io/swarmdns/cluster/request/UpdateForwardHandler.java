@@ -38,7 +38,7 @@ public final class UpdateForwardHandler {
   private final UpdateHandler local;
   private final DnsClient dnsClient;
   private final RequestMetrics metrics;
-  private final ForwardingLoopDetector loopGuard =
+  private final ForwardingLoopDetector loopDetector =
       new ForwardingLoopDetector(Duration.ofSeconds(1));
 
   /// @param settings supplies the cluster's settings
@@ -71,7 +71,7 @@ public final class UpdateForwardHandler {
     } catch (UpdateRefused e) {
       return Optional.empty(); // the normal handler rejects the UPDATE
     }
-    if (!loopGuard.tryEnter(message)) {
+    if (!loopDetector.tryEnter(message)) {
       LOOP_LOG.warn(
           "UPDATE of {} from {} failed, because this node is still forwarding the same message;"
               + " check that primary server {} does not forward updates back to this cluster",
@@ -86,7 +86,7 @@ public final class UpdateForwardHandler {
       return tryPrimaries(source.get(), request, requester)
           .or(() -> Optional.of(servfail(request, received)));
     } finally {
-      loopGuard.exit(message);
+      loopDetector.exit(message);
     }
   }
 

@@ -2,6 +2,7 @@ package io.swarmdns.cluster.request;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.edit.EditOutcome;
@@ -9,10 +10,12 @@ import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.update.UpdateMessage;
 import io.swarmdns.authority.update.UpdateRefused;
+import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.TextProblem;
+import io.swarmdns.proto.UpdateFence;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.name.DomainName;
@@ -61,8 +64,8 @@ public record UpdateHandler(
   /// The result of an UPDATE.
   ///
   /// @param reason the explanation for the log; empty if the zone was changed
-  /// @param mayBeMoving whether a move of the zone to another placement group can explain the
-  ///   failure
+  /// @param mayBeMoving whether a move of the zone to another placement group or an outdated fence
+  ///   can explain the failure
   record Result(int rcode, String reason, boolean mayBeMoving) {
     Result(int rcode, String reason) {
       this(rcode, reason, false);
@@ -90,7 +93,9 @@ public record UpdateHandler(
     if (!zone.exists()) {
       return noSuchZone(zone.id());
     }
-    var group = localGroup(zone.id());
+    // Even if the zone has left the fence's group, only that group knows whether it applied a copy.
+    var fence = updateRequest.asReceived.fence();
+    var group = fence.isPresent() ? Optional.of(groupOf(fence.get())) : localGroup(zone.id());
     return group.isEmpty()
         ? notHeld(zone.id()).duringMove()
         : submit(
@@ -98,6 +103,33 @@ public record UpdateHandler(
             update.inZone(zone.id()),
             group.get(),
             zone.resolver().settings().order().applied());
+  }
+
+  /// Waits for the settings that the sender of a fence has seen. With older keys or grants, this
+  /// node could refuse an UPDATE that another holder applies.
+  ///
+  /// @throws StatusRuntimeException if this node cannot catch up
+  void prepareFor(UpdateFence fence) {
+    if (settings.get().order().applied() < fence.getRequiredIndex()) {
+      groups.apply(0).orElseThrow().catchUp();
+    }
+  }
+
+  /// Returns a fence with the current positions of this node.
+  UpdateFence renewed(UpdateFence fence) {
+    return UpdateFence.newBuilder()
+        .setGroup(fence.getGroup())
+        .setLogIndex(groupOf(fence).state().visibleIndex())
+        .setSettingsIndex(settings.get().order().applied())
+        .build();
+  }
+
+  private GroupContext groupOf(UpdateFence fence) {
+    return groups
+        .apply(fence.getGroup())
+        .orElseThrow(() ->
+            GrpcError.of(
+                Status.UNAVAILABLE, "this node does not hold placement group " + fence.getGroup()));
   }
 
   /// Returns the result for a zone that this node does not hold. If the zone exists in another
@@ -178,15 +210,16 @@ public record UpdateHandler(
             .setIncludePrivate(true)
             .setTsigKey(updateRequest.requester.key().map(DomainName::toString).orElse(""))
             .setLive(true)
-            .setResolvedIndex(settingsIndex)
-            .build();
+            .setResolvedIndex(settingsIndex);
+    var fence = updateRequest.asReceived.fence();
+    fence.ifPresent(it -> addFence(request, it, updateRequest));
     EditOutcome outcome;
     try {
-      outcome = group.leader().submit(request).get();
+      outcome = group.leader().submit(request.build()).get();
       if (outcome instanceof EditOutcome.Rejected(var refused)
           && refused.getKind() == Refused.Kind.STALE) {
         groups.apply(0).orElseThrow().catchUp();
-        return OUTDATED;
+        return fence.isPresent() ? OUTDATED.duringMove() : OUTDATED;
       }
     } catch (StatusRuntimeException | ExecutionException | CompletionException e) {
       return new Result(Rcode.SERVFAIL, ExceptionText.of(e));
@@ -196,7 +229,7 @@ public record UpdateHandler(
         group.waits().awaitWithin(committed.index(), updateRequest.asReceived.budget());
         yield new Result(Rcode.NOERROR, committed.zones().isEmpty() ? NOTHING_CHANGED : "");
       }
-      case EditOutcome.Rejected(var refused) when refused.getKind() == Refused.Kind.MOVING ->
+      case EditOutcome.Rejected(var refused) when needsRepetition(refused, fence) ->
           new Result(Rcode.SERVFAIL, text(refused)).duringMove();
       case EditOutcome.Rejected(var refused) ->
           new Result(
@@ -206,6 +239,31 @@ public record UpdateHandler(
           new Result(Rcode.SERVFAIL, "the zone's placement group currently has no leader");
       case EditOutcome.Unknown(var reason) -> new Result(Rcode.SERVFAIL, reason);
     };
+  }
+
+  private static boolean needsRepetition(Refused refused, Optional<UpdateFence> fence) {
+    return switch (refused.getKind()) {
+      case MOVING, EXPIRED -> true;
+      // The zone exists, but not in the fence's group.
+      case NO_SUCH_ZONE -> fence.isPresent();
+      default -> false;
+    };
+  }
+
+  /// Makes the leader reject this copy if its outcome may have been discarded, or if the views or
+  /// grants have changed since the copy was sent.
+  private static void addFence(
+      SubmitRequest.Builder request, UpdateFence fence, UpdateRequest updateRequest) {
+    request
+        .setFenceIndex(fence.getLogIndex())
+        .setResolvedIndex(Math.min(request.getResolvedIndex(), fence.getSettingsIndex()));
+    var ownId = UpdateRequestId.ownId(updateRequest.asReceived);
+    if (!ownId.equals(request.getChangeset().getRequestId())) {
+      // A retransmission is recognized only until the zone's next change, so its copies need an
+      // outcome of their own.
+      request.getChangesetBuilder().setRequestId(ownId);
+      request.setUpdate(ByteString.copyFrom(DnsRequest.emptyUpdate(updateRequest.withoutTsig)));
+    }
   }
 
   private static boolean isPresignedZoneRefusal(

@@ -33,13 +33,22 @@ final class UpdateRequestId {
                 .get()
                 .map(HistoryRecord::getRequestId)
                 .filter(id -> id.startsWith(fingerprint));
-    var nonce = ByteBuffer.allocate(Long.BYTES).putLong(message.nonce());
-    var newId = fingerprint.concat(ByteString.copyFrom(nonce.array()));
+    var newId = ownId(fingerprint, message);
     if (message.client().transport() != Transport.UDP || original.get().isEmpty()) {
       return newId;
     }
     catchUp.run(); // the zone may have a later change that this node has not applied yet
     return original.get().orElse(newId);
+  }
+
+  /// Returns the ID that the message has unless it is a retransmission.
+  static ByteString ownId(ClientMessage message) {
+    return ownId(fingerprint(message), message);
+  }
+
+  private static ByteString ownId(ByteString fingerprint, ClientMessage message) {
+    var nonce = ByteBuffer.allocate(Long.BYTES).putLong(message.nonce());
+    return fingerprint.concat(ByteString.copyFrom(nonce.array()));
   }
 
   /// Returns a hash of the message and of the client's transport, address and port.

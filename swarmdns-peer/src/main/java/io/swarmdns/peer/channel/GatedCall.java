@@ -31,6 +31,21 @@ public final class GatedCall<Q, R> extends ClientCall<Q, R> {
   /// Whether the delegate has been ready, which implies that it has started.
   private volatile boolean hasStream;
 
+  /// Marks the status of a call that has not passed its gate. A cause is never transmitted, so
+  /// another node cannot set the mark.
+  private static final class NotSent extends Exception {
+    private static final long serialVersionUID = 1;
+
+    NotSent() {
+      super(null, null, false, false);
+    }
+  }
+
+  /// Returns whether a call has failed at its gate, so that the other node has not received it.
+  public static boolean wasNotSent(Status status) {
+    return status.getCause() instanceof NotSent;
+  }
+
   private GatedCall(ClientCall<Q, R> call, Executor executor, CompletableFuture<Status> gate) {
     this.call = call;
     this.executor = executor;
@@ -62,7 +77,8 @@ public final class GatedCall<Q, R> extends ClientCall<Q, R> {
                 call.start(trackingReadiness(listener), headers);
                 runDelayed();
               } else {
-                executor.execute(() -> listener.onClose(status, new Metadata()));
+                executor.execute(
+                    () -> listener.onClose(status.withCause(new NotSent()), new Metadata()));
               }
             },
             Thread::startVirtualThread);

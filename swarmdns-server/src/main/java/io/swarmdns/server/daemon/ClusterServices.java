@@ -174,7 +174,8 @@ final class ClusterServices {
   }
 
   private void acceptDnsRequests(DnsRequestHandler handler) {
-    var forwarder = new RequestForwarder(local.zones().served(), cluster.holders());
+    var forwarder =
+        new RequestForwarder(local.zones().served(), cluster.holders(), handler.settings());
     local.queries().setHandlers(new Handlers(handler, forwarder));
   }
 

@@ -43,7 +43,7 @@ record LiveWait(Wait level, int requestedMillis, boolean isBudget) {
         });
   }
 
-  private long timeoutMillis(Duration callAge) {
+  long timeoutMillis(Duration callAge) {
     long millis =
         requestedMillis == 0
             ? DEFAULT_MILLIS

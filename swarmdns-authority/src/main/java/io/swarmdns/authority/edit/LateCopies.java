@@ -1,0 +1,64 @@
+package io.swarmdns.authority.edit;
+
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.proto.FinishedChangeset;
+import io.swarmdns.proto.Refused;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/// Ensures that a late copy of a forwarded UPDATE has no effect. Such an UPDATE may have been sent
+/// to several holders, and a suspended holder can submit its copy at any later time.
+///
+/// The log records every final outcome of such an UPDATE, including a rejection, so a copy normally
+/// gets the recorded outcome. Outcomes are kept only for a limited time. The UPDATE therefore has a
+/// *fence*: a log index from before its outcome. The leader rejects the UPDATE if outcomes after
+/// that index have been discarded, or if the zone has entered the placement group since. Unlike
+/// [RequestAge], this check compares no clocks.
+final class LateCopies {
+  private LateCopies() {}
+
+  /// Returns the rejection of a request without a recorded outcome, if its outcome may have been
+  /// discarded or could not be recorded. A sender that is still waiting renews the fence.
+  static Optional<EditOutcome> rejection(EditRequest request, GroupState state) {
+    var fence = fenceIndex(request);
+    if (fence.isEmpty()
+        || (state.featureLevel() >= FeatureLevel.HEDGED_UPDATES
+            && state.knowsOutcomesAfter(request.zones().getFirst().zone(), fence.getAsLong()))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        EditOutcome.rejected(
+            Refused.Kind.EXPIRED,
+            "the leader cannot tell whether the forwarded UPDATE was already answered"));
+  }
+
+  /// Returns the changeset that records a rejection, or empty if the rejection needs no record.
+  static Optional<FinishedChangeset> recordOf(EditRequest request, EditOutcome rejection) {
+    if (fenceIndex(request).isEmpty()
+        || !(rejection instanceof EditOutcome.Rejected(var refused))) {
+      return Optional.empty();
+    }
+    return switch (refused.getKind()) {
+      // The request may be repeated after these rejections.
+      case EXPIRED, MOVING, NO_SUCH_ZONE, STALE, OVERLOADED -> Optional.empty();
+      default ->
+          Optional.of(
+              FinishedChangeset.newBuilder()
+                  .setRequestId(request.requestId())
+                  .setAuthor(request.author())
+                  .setNode(request.node())
+                  .setRefused(refused)
+                  .build());
+    };
+  }
+
+  private static OptionalLong fenceIndex(EditRequest request) {
+    for (var zone : request.zones()) {
+      if (zone instanceof ZoneEditRequest.DnsUpdate update) {
+        return update.fenceIndex();
+      }
+    }
+    return OptionalLong.empty();
+  }
+}

@@ -1,0 +1,164 @@
+package io.swarmdns.server.it.update;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.gson.JsonParser;
+import io.swarmdns.server.it.Operator;
+import io.swarmdns.server.it.TestCluster;
+import io.swarmdns.server.it.TestNode;
+import io.swarmdns.testkit.peer.FreePort;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.SimpleResolver;
+import org.xbill.DNS.Type;
+import org.xbill.DNS.Update;
+
+/// Sends UPDATEs for a signed zone to a node that does not hold the zone. The first holder receives
+/// its copy only after the client has got a response and has made further changes.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init") // initialized by JUnit
+class SuspendedHolderIT {
+  private static final Name ZONE = Name.fromConstantString("held.test.");
+
+  private TestCluster cluster;
+  private TestNode forwarding;
+  private Operator owner;
+  private SuspendedHolder holder;
+
+  @BeforeAll
+  void start(@TempDir Path home) throws Exception {
+    cluster = new TestCluster().inProcess();
+    var first = cluster.found("n1");
+    var nodes = List.of(first, cluster.join(first, "n2"), cluster.join(first, "n3"));
+    cluster.awaitStable();
+    owner = new Operator(first, home);
+    owner.run("group spread 1 --copies 2");
+    cluster.awaitStable();
+    owner.load("held.test", "www A 192.0.2.1\n");
+    owner.run("zone move held.test 1");
+    owner.run("zone sign held.test");
+    owner.run("grant update held.test --from 127.0.0.0/8");
+    cluster.awaitStable();
+    var groups =
+        JsonParser.parseString(first.ctl("group", "list", "-o", "json").mustSucceed())
+            .getAsJsonObject();
+    var holders = groups.getAsJsonArray("groups").get(1).getAsJsonObject().get("nodes").toString();
+    forwarding =
+        nodes.stream().filter(node -> !holders.contains(node.name())).findAny().orElseThrow();
+    holder = new SuspendedHolder(forwarding);
+  }
+
+  @AfterAll
+  void stop() throws IOException {
+    cluster.close();
+  }
+
+  private static Update add(String label) throws IOException {
+    var update = new Update(ZONE);
+    update.add(Name.fromString(label, ZONE), Type.A, 60, "192.0.2.7");
+    return update;
+  }
+
+  private static Update delete(String label) throws IOException {
+    var update = new Update(ZONE);
+    update.delete(Name.fromString(label, ZONE), Type.A);
+    return update;
+  }
+
+  private String send(Update update) throws IOException {
+    var client = new SimpleResolver(forwarding.dns());
+    client.setTCP(true);
+    return send(client, update);
+  }
+
+  private static String send(SimpleResolver client, Update update) throws IOException {
+    client.setTimeout(TestCluster.TIMEOUT);
+    return Rcode.string(client.send(update).getRcode());
+  }
+
+  /// Gives the forwarding node a current fence, so that the delayed copy could be applied.
+  private void suspendNextCall() throws IOException {
+    assertEquals("NOERROR", send(new Update(ZONE)));
+    holder.suspendNextCall();
+  }
+
+  private boolean has(String label) {
+    return owner.run("zone export held.test").lines().anyMatch(line -> line.startsWith(label));
+  }
+
+  private void assertLateCopyHasNoEffect(String label) throws IOException {
+    boolean before = has(label);
+    assertEquals(1, holder.resume(), "delayed copies");
+    assertEquals(
+        "NOERROR", send(add("after-" + label))); // All holders now have any effect of the copy.
+    assertEquals(before, has(label));
+  }
+
+  @Test
+  void anotherHolderAppliesTheUpdateAndTheLateCopyDoesNotUndoItsReversal() throws IOException {
+    suspendNextCall();
+    assertEquals("NOERROR", send(add("reverted")));
+    assertTrue(has("reverted"));
+    owner.run("record list held.test reverted RRSIG", "reverted.held.test.");
+    assertEquals("NOERROR", send(delete("reverted")));
+    assertFalse(has("reverted"));
+    assertLateCopyHasNoEffect("reverted");
+  }
+
+  @Test
+  void aFailedPrerequisiteIsNotEvaluatedAgain() throws IOException {
+    var update = add("conditional");
+    update.present(Name.fromString("required", ZONE));
+    suspendNextCall();
+    assertEquals("NXDOMAIN", send(update));
+    assertEquals("NOERROR", send(add("required")));
+    assertLateCopyHasNoEffect("conditional");
+  }
+
+  @Test
+  void anUpdateWithoutEffectDoesNotUndoALaterOne() throws IOException {
+    suspendNextCall();
+    assertEquals("NOERROR", send(delete("later")));
+    assertEquals("NOERROR", send(add("later")));
+    assertLateCopyHasNoEffect("later");
+  }
+
+  @Test
+  void theLateCopyOfARetransmissionIsNotANewUpdate() throws IOException {
+    var client = new SimpleResolver(forwarding.dns());
+    client.setLocalAddress(new InetSocketAddress(forwarding.address(), FreePort.choose()));
+    var update = add("retransmitted");
+    assertEquals("NOERROR", send(client, update));
+    holder.suspendNextCall();
+    assertEquals("NOERROR", send(client, update));
+    assertEquals("NOERROR", send(delete("retransmitted")));
+    assertLateCopyHasNoEffect("retransmitted");
+  }
+
+  @Test
+  void aLaterGrantDoesNotPermitARefusedUpdate() throws IOException {
+    owner.load("closed.test", "www A 192.0.2.1\n");
+    owner.run("zone move closed.test 1");
+    cluster.awaitStable();
+    var zone = Name.fromString("closed.test.");
+    var update = new Update(zone);
+    update.add(Name.fromString("refused", zone), Type.A, 60, "192.0.2.7");
+    suspendNextCall();
+    assertEquals("REFUSED", send(update));
+    owner.run("grant update closed.test --from 127.0.0.0/8");
+    assertEquals(1, holder.resume());
+    assertEquals("NOERROR", send(new Update(zone)));
+    assertFalse(owner.run("zone export closed.test").contains("refused"));
+  }
+}
