@@ -1,6 +1,7 @@
 package io.swarmdns.bench;
 
 import io.swarmdns.bench.availability.ElectionsSoak;
+import io.swarmdns.bench.availability.NodeLossSoak;
 import io.swarmdns.bench.backup.BackupBench;
 import io.swarmdns.bench.backup.BackupSoak;
 import io.swarmdns.bench.backup.DisasterRecoverySoak;
@@ -122,6 +123,7 @@ import picocli.CommandLine.Spec;
       HostileClusterSoak.class,
       FaultsSoak.class,
       ElectionsSoak.class,
+      NodeLossSoak.class,
       UpgradeSoak.class,
       AnycastSoak.class,
       BackupSoak.class,
