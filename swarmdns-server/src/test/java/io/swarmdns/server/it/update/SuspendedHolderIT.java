@@ -8,9 +8,9 @@ import com.google.gson.JsonParser;
 import io.swarmdns.server.it.Operator;
 import io.swarmdns.server.it.TestCluster;
 import io.swarmdns.server.it.TestNode;
-import io.swarmdns.testkit.peer.FreePort;
 import java.io.IOException;
-import java.net.InetSocketAddress;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -79,12 +79,15 @@ class SuspendedHolderIT {
   private String send(Update update) throws IOException {
     var client = new SimpleResolver(forwarding.dns());
     client.setTCP(true);
-    return send(client, update);
-  }
-
-  private static String send(SimpleResolver client, Update update) throws IOException {
     client.setTimeout(TestCluster.TIMEOUT);
     return Rcode.string(client.send(update).getRcode());
+  }
+
+  private static String send(DatagramSocket socket, byte[] update) throws IOException {
+    socket.send(new DatagramPacket(update, update.length));
+    var response = new DatagramPacket(new byte[512], 512);
+    socket.receive(response);
+    return Rcode.string(response.getData()[3] & 0xf);
   }
 
   /// Gives the forwarding node a current fence, so that the delayed copy could be applied.
@@ -136,12 +139,14 @@ class SuspendedHolderIT {
 
   @Test
   void theLateCopyOfARetransmissionIsNotANewUpdate() throws IOException {
-    var client = new SimpleResolver(forwarding.dns());
-    client.setLocalAddress(new InetSocketAddress(forwarding.address(), FreePort.choose()));
-    var update = add("retransmitted");
-    assertEquals("NOERROR", send(client, update));
-    holder.suspendNextCall();
-    assertEquals("NOERROR", send(client, update));
+    try (var socket = new DatagramSocket()) {
+      socket.connect(forwarding.dns());
+      socket.setSoTimeout((int) TestCluster.TIMEOUT.toMillis());
+      byte[] update = add("retransmitted").toWire();
+      assertEquals("NOERROR", send(socket, update));
+      holder.suspendNextCall();
+      assertEquals("NOERROR", send(socket, update));
+    }
     assertEquals("NOERROR", send(delete("retransmitted")));
     assertLateCopyHasNoEffect("retransmitted");
   }
