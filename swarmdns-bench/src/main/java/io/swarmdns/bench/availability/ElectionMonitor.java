@@ -31,7 +31,7 @@ final class ElectionMonitor {
     this.cluster = cluster;
     this.terms = terms;
     for (BenchNode node : cluster.nodes()) {
-      printedLines.put(node.name(), Files.readAllLines(node.home().log()).size());
+      printedLines.put(node.name(), relevantLogLines(node).size());
     }
   }
 
@@ -85,12 +85,19 @@ final class ElectionMonitor {
 
   private void printNewLogLines() throws IOException {
     for (BenchNode node : cluster.nodes()) {
-      List<String> lines = Files.readAllLines(node.home().log());
+      List<String> lines = relevantLogLines(node);
       int printed = Objects.requireNonNull(printedLines.put(node.name(), lines.size()));
       int first = Math.max(printed, lines.size() - LOG_LINES_MAX);
       for (String line : lines.subList(first, lines.size())) {
         System.out.println("  " + node.name() + ": " + line);
       }
     }
+  }
+
+  /// Omits the line that a node logs for every change.
+  private static List<String> relevantLogLines(BenchNode node) throws IOException {
+    return Files.readAllLines(node.home().log()).stream()
+        .filter(line -> !line.contains(" AuditLogger: "))
+        .toList();
   }
 }
