@@ -60,7 +60,7 @@ final class ElectionGuard {
     if (reply.getServerReply().getSuccess()) {
       hardState.persistVote();
     } else if (request.getPreVote()) {
-      leader.skipTurnOf(RaftPeerId.valueOf(request.getServerRequest().getRequestorId()));
+      leader.onPreVoteDenied(RaftPeerId.valueOf(request.getServerRequest().getRequestorId()));
     }
     return reply;
   }

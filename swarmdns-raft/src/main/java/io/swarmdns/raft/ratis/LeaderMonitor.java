@@ -1,9 +1,13 @@
 package io.swarmdns.raft.ratis;
 
+import io.swarmdns.system.AdaptivePoller;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.TaskFailure;
+import io.swarmdns.system.TaskMonitor;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
@@ -41,6 +45,9 @@ final class LeaderMonitor implements AutoCloseable {
   /// Lets the monitor wake up just after every second heartbeat, which halves its wake-ups.
   private static final Duration HEARTBEAT_TOLERANCE = Duration.ofMillis(10);
 
+  private static final Duration CONNECT_INTERVAL = Duration.ofSeconds(2);
+
+  private final TaskMonitor task = new TaskMonitor("leader monitor");
   private final RatisLogOptions options;
   private final RaftConnections connections;
   private final Supplier<RaftServer.@Nullable Division> division;
@@ -55,7 +62,7 @@ final class LeaderMonitor implements AutoCloseable {
   ///
   /// @param heartbeat the response to the request of step 1
   /// @param candidates the [CandidateOrder]
-  /// @param hasUsedTurn ensures that this node starts only one election for each loss
+  /// @param hasUsedTurn whether this node has started the election of step 3
   private record Loss(
       Contact last, Future<?> heartbeat, List<RaftPeerId> candidates, AtomicBoolean hasUsedTurn) {}
 
@@ -78,12 +85,19 @@ final class LeaderMonitor implements AutoCloseable {
 
   void start() {
     schedule(this::check, Duration.ZERO);
+    schedule(this::connectToMembers, Duration.ZERO);
+  }
+
+  Optional<TaskFailure> failure() {
+    return task.failure();
   }
 
   /// Opens the connections that this follower needs to request a heartbeat, to be elected, and to
-  /// lead. Each TLS handshake would otherwise add two round trips. Call this method periodically.
-  void connectToMembers(RaftServer.Division current) {
-    if (!current.getInfo().isFollower()) {
+  /// lead. Each TLS handshake would otherwise add two round trips.
+  private void connectToMembers() {
+    schedule(this::connectToMembers, AdaptivePoller.untilNextMultiple(CONNECT_INTERVAL));
+    var current = division.get();
+    if (current == null || !current.getInfo().isFollower()) {
       return;
     }
     for (var role : List.of(RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)) {
@@ -96,29 +110,44 @@ final class LeaderMonitor implements AutoCloseable {
   }
 
   private void check() {
-    var interval = options.leaderHeartbeatInterval();
-    var silenceMax = interval.multipliedBy(2).plus(HEARTBEAT_TOLERANCE);
-    var delay = silenceMax;
+    var delay = options.timing().heartbeatInterval();
     try {
-      var current = division.get();
-      var last = current == null ? null : ElectionTimer.lastContact(current).orElse(null);
-      if (current != null && last != null) {
-        var remaining = silenceMax.minus(last.silence());
-        if (remaining.isPositive()) {
-          delay = remaining;
-        } else {
-          suspect(current, interval.minus(HEARTBEAT_TOLERANCE));
-        }
-      }
-    } catch (IOException e) {
-      LOG.debug("cannot request a heartbeat from the leader: {}", ExceptionText.of(e));
+      delay = checkContact();
     } finally {
       schedule(this::check, delay);
     }
   }
 
+  /// Returns the time until the next check.
+  private Duration checkContact() {
+    var interval = options.leaderHeartbeatInterval();
+    var silenceMax = interval.multipliedBy(2).plus(HEARTBEAT_TOLERANCE);
+    var current = division.get();
+    if (current == null) {
+      return silenceMax;
+    }
+    if (isDemoted(current) && current.getInfo().getLeaderId() == null) {
+      ElectionTimer.restart(current);
+      return interval;
+    }
+    var silence = ElectionTimer.lastContact(current).map(Contact::silence).orElse(Duration.ZERO);
+    if (silence.compareTo(silenceMax) < 0) {
+      return silenceMax.minus(silence);
+    }
+    suspect(current, interval.minus(HEARTBEAT_TOLERANCE));
+    return interval;
+  }
+
+  /// Returns whether this node has lost its vote since its start. Ratis then still starts
+  /// elections, and closes the log when it finds that the node is no voter.
+  private static boolean isDemoted(RaftServer.Division current) {
+    return current.getInfo().isFollower()
+        && current.getRaftConf().getCurrentPeers(RaftPeerRole.LISTENER).stream()
+            .anyMatch(listener -> listener.getId().equals(current.getId()));
+  }
+
   /// Step 1.
-  private void suspect(RaftServer.Division current, Duration patience) throws IOException {
+  private void suspect(RaftServer.Division current, Duration patience) {
     ElectionTimer.restart(current); // The timer of Ratis must not start an election out of turn.
     var last = ElectionTimer.lastContact(current).orElse(null);
     if (last == null) {
@@ -131,7 +160,7 @@ final class LeaderMonitor implements AutoCloseable {
   }
 
   private CompletableFuture<AppendEntriesRequestProto> requestHeartbeat(
-      RaftServer.Division current, RaftPeerId leader) throws IOException {
+      RaftServer.Division current, RaftPeerId leader) {
     var group = current.getMemberId().getGroupId().toByteString();
     var request =
         RaftRpcRequestProto.newBuilder()
@@ -139,7 +168,11 @@ final class LeaderMonitor implements AutoCloseable {
             .setReplyId(leader.toByteString())
             .setRaftGroupId(RaftGroupIdProto.newBuilder().setId(group))
             .build();
-    return connections.start(RaftMethods.REQUEST_HEARTBEAT, request, request);
+    try {
+      return connections.start(RaftMethods.REQUEST_HEARTBEAT, request, request);
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
   }
 
   /// Passes a requested heartbeat to Ratis. A late heartbeat still ends this node's pre-vote.
@@ -165,12 +198,14 @@ final class LeaderMonitor implements AutoCloseable {
     try {
       if (ElectionTimer.forgetLeader(current, last)) {
         ElectionTimer.restart(current);
-        var voters = current.getRaftConf().getAllPeers(RaftPeerRole.FOLLOWER);
+        var voters = current.getRaftConf().getCurrentPeers(RaftPeerRole.FOLLOWER);
         var candidates = CandidateOrder.of(options.group(), voters, last.leader());
         var lost = new Loss(last, heartbeat, candidates, new AtomicBoolean());
         loss = lost;
-        // A removed node is not in the order. Its election informs it of its removal.
-        scheduleElection(current, lost, Math.max(0, candidates.indexOf(current.getId())));
+        int own = candidates.indexOf(current.getId());
+        if (own >= 0) {
+          scheduleElection(current, lost, own);
+        }
       }
     } finally {
       decided.countDown();
@@ -200,8 +235,9 @@ final class LeaderMonitor implements AutoCloseable {
   }
 
   /// Moves this node's turn forward after it has denied a pre-vote, usually because its own log is
-  /// longer.
-  void skipTurnOf(RaftPeerId deniedCandidate) {
+  /// longer. If its turn came too early, while the denied candidate still had a leader, this node
+  /// starts another election.
+  void onPreVoteDenied(RaftPeerId deniedCandidate) {
     var current = division.get();
     var lost = loss;
     if (current == null || lost == null || current.getInfo().getLeaderId() != null) {
@@ -209,8 +245,13 @@ final class LeaderMonitor implements AutoCloseable {
     }
     int denied = lost.candidates().indexOf(deniedCandidate);
     int own = lost.candidates().indexOf(current.getId());
-    if (denied >= 0 && own > denied) {
+    if (denied < 0 || own < 0) {
+      return;
+    }
+    if (own > denied) {
       scheduleElection(current, lost, own - denied - 1);
+    } else {
+      schedule(() -> ElectionTimer.startElection(current, lost.last().term()), Duration.ZERO);
     }
   }
 
@@ -221,8 +262,8 @@ final class LeaderMonitor implements AutoCloseable {
     return lost != null && lost.last().leader().equals(peer) && !lost.heartbeat().isDone();
   }
 
-  private void schedule(Runnable task, Duration delay) {
-    var _ = timer.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+  private void schedule(Runnable step, Duration delay) {
+    var _ = timer.schedule(() -> task.run(step::run), delay.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   @Override

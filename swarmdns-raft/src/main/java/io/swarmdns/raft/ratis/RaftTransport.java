@@ -2,6 +2,7 @@ package io.swarmdns.raft.ratis;
 
 import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.handler.ssl.SslContext;
 import io.swarmdns.peer.channel.CallExecutors;
@@ -179,8 +180,20 @@ public final class RaftTransport implements ServerFactory, RaftServerRpc {
 
   @Override
   public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-    return votes.requestVote(
-        request, sent -> connections.call(RaftMethods.VOTE, sent.getServerRequest(), sent));
+    return votes.requestVote(request, this::sendVoteRequest);
+  }
+
+  /// Retries once, because a connection between followers is idle, and may have ended unnoticed.
+  private RequestVoteReplyProto sendVoteRequest(RequestVoteRequestProto request)
+      throws IOException {
+    try {
+      return connections.call(RaftMethods.VOTE, request.getServerRequest(), request);
+    } catch (IOException e) {
+      if (Status.fromThrowable(e).getCode() != Status.Code.UNAVAILABLE) {
+        throw e;
+      }
+      return connections.call(RaftMethods.VOTE, request.getServerRequest(), request);
+    }
   }
 
   @Override

@@ -236,7 +236,6 @@ final class RatisSession
     }
     persistHardState(current);
     hasApplySignal = hasApplySignal || ApplySignal.install(current);
-    leaderMonitor.connectToMembers(current);
   }
 
   private void persistHardState(RaftServer.Division current) throws IOException {
@@ -430,7 +429,7 @@ final class RatisSession
 
   @Override
   public List<TaskFailure> failures() {
-    return Stream.of(monitor.failure(), snapshotScheduler.failure())
+    return Stream.of(monitor.failure(), leaderMonitor.failure(), snapshotScheduler.failure())
         .flatMap(Optional::stream)
         .toList();
   }

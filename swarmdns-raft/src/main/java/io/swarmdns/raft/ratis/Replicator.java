@@ -173,7 +173,10 @@ final class Replicator extends LogAppenderBase {
   /// responded recently. Requested heartbeats must not hide a lasting failure of replication.
   Optional<AppendEntriesRequestProto> requestedHeartbeat() {
     long silentMillis = getFollower().getLastRpcResponseTime().elapsedTimeMs();
-    return isRunning() && silentMillis < options.timing().electionMax().toMillis()
+    var timing = options.timing();
+    long silentMillisMax =
+        Math.max(timing.electionMin().toMillis(), 4 * timing.heartbeatInterval().toMillis());
+    return isRunning() && silentMillis < silentMillisMax
         ? Optional.of(newRequest(List.of(), null))
         : Optional.empty();
   }

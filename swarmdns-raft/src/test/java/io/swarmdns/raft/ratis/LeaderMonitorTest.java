@@ -14,7 +14,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiPredicate;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -30,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class LeaderMonitorTest {
   private static final String APPEND_ENTRIES = "RaftServerImpl.appendEntries";
+  private static final String REQUEST_VOTE = "RaftServerImpl.requestVote";
   private static final Duration HEARTBEAT = Duration.ofMillis(400);
   private static final Duration NEVER = Duration.ofMinutes(10);
   private static final Timing TIMING =
@@ -54,6 +58,7 @@ final class LeaderMonitorTest {
   @AfterEach
   void close() {
     CodeInjectionForTesting.remove(APPEND_ENTRIES);
+    CodeInjectionForTesting.remove(REQUEST_VOTE);
     thawed.complete(null);
     cluster.close();
   }
@@ -82,6 +87,57 @@ final class LeaderMonitorTest {
     commitWithout("n1");
     freezeLeader();
     awaitLeaderOfSecondTerm("witness");
+  }
+
+  @Test
+  void aCandidateThatWasTooEarlyGetsAnotherTurn() throws Exception {
+    var candidates = awaitEqualLogs(cluster.start(3));
+    commitWithout(candidates.getLast());
+    failFirstVoteRequest(candidates.getLast(), Status.INTERNAL);
+    cluster.stop("n0");
+    awaitLeaderOfSecondTerm(candidates.getFirst());
+  }
+
+  @Test
+  void aVoteRequestIsRetriedIfItsConnectionHasEnded() throws Exception {
+    var candidates = awaitEqualLogs(cluster.start(3));
+    failFirstVoteRequest(candidates.getLast(), Status.UNAVAILABLE);
+    cluster.stop("n0");
+    awaitLeaderOfSecondTerm(candidates.getFirst());
+  }
+
+  @Test
+  void aVoterThatIsBeingRemovedStillVotes() throws Exception {
+    var candidates = awaitEqualLogs(cluster.start(4));
+    rejectEntries((_, entry) ->
+        entry.hasConfigurationEntry() && entry.getConfigurationEntry().getOldPeersCount() == 0);
+    var _ = cluster.log("n0").changeMembers(new MemberChange.Remove(candidates.getFirst()));
+    for (var peer : candidates) {
+      var division = cluster.engine(peer).division().orElseThrow();
+      cluster.await(
+          peer + " has the joint configuration",
+          () -> !division.getRaftConf().getPreviousPeers().isEmpty());
+    }
+    cluster.stop("n0");
+    cluster.propose("after");
+  }
+
+  /// This test needs the timer of Ratis.
+  @Test
+  void aDemotedVoterKeepsItsLogOpenWithoutALeader(@TempDir Path directory) throws Exception {
+    try (var real = new RatisCluster(directory, options -> options)) {
+      real.start(2);
+      var leader = real.leader();
+      var demoted = leader.equals("n0") ? "n1" : "n0";
+      real.change(new MemberChange.Demote(demoted));
+      real.propose("demoted");
+      real.await("the entry is applied", () -> real.machine(demoted).texts().contains("demoted"));
+      real.stop(leader);
+      Poll.throughout(
+          RatisCluster.TIMING.electionMax().multipliedBy(3),
+          "the log is running",
+          () -> real.log(demoted).status().health().isRunning());
+    }
   }
 
   @Test
@@ -148,18 +204,36 @@ final class LeaderMonitorTest {
 
   /// Commits an entry that n0 never delivers to one follower.
   private void commitWithout(String follower) throws Exception {
+    rejectEntries((receiver, _) -> receiver.equals(follower));
+    cluster.propose("missed");
+  }
+
+  /// Fails each request of n0 whose receiver and one of whose entries meet the condition.
+  private static void rejectEntries(BiPredicate<String, LogEntryProto> condition) {
     CodeInjectionForTesting.put(
         APPEND_ENTRIES,
         (local, remote, arguments) -> {
-          if (local.toString().equals(follower)
-              && remote.toString().equals("n0")
+          if (remote.toString().equals("n0")
               && arguments[1] instanceof AppendEntriesRequestProto request
-              && request.getEntriesCount() > 0) {
+              && request.getEntriesList().stream()
+                  .anyMatch(entry -> condition.test(local.toString(), entry))) {
             throw new IllegalStateException("thrown by the test");
           }
           return true;
         });
-    cluster.propose("missed");
+  }
+
+  /// Fails the first vote request that a node receives.
+  private static void failFirstVoteRequest(String voter, Status status) {
+    var hasFailed = new AtomicBoolean();
+    CodeInjectionForTesting.put(
+        REQUEST_VOTE,
+        (local, _, _) -> {
+          if (local.toString().equals(voter) && !hasFailed.getAndSet(true)) {
+            throw status.asRuntimeException();
+          }
+          return true;
+        });
   }
 
   private Object transport() throws Exception {
