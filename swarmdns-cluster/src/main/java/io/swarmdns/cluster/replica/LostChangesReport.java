@@ -145,6 +145,9 @@ public final class LostChangesReport implements CommittedChanges.EntrySink {
   @Override
   public void accept(long index, LogEntry entry) throws IOException {
     for (var changeset : entry.getChangesets().getChangesetsList()) {
+      if (changeset.getZonesCount() == 0) {
+        continue; // A rejection, or a request that changed nothing.
+      }
       heading(index, entry, changeset.getAuthor() + " " + changeset.getComment());
       for (var zone : changeset.getZonesList()) {
         zone(zone);
