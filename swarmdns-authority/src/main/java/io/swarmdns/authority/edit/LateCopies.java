@@ -10,16 +10,17 @@ import java.util.OptionalLong;
 /// Ensures that a late copy of a forwarded UPDATE has no effect. Such an UPDATE may have been sent
 /// to several holders, and a suspended holder can submit its copy at any later time.
 ///
-/// The log records every final outcome of such an UPDATE, including a rejection, so a copy normally
-/// gets the recorded outcome. Outcomes are kept only for a limited time. The UPDATE therefore has a
-/// *fence*: a log index from before its outcome. The leader rejects the UPDATE if outcomes after
-/// that index have been discarded, or if the zone has entered the placement group since. Unlike
-/// [RequestAge], this check compares no clocks.
+/// The log records the success of such an UPDATE, and also a failed prerequisite, so a copy
+/// normally gets the recorded outcome. The sender trusts any other rejection only if all copies
+/// have had one. Outcomes are kept only for a limited time. The UPDATE therefore has a *fence*: a
+/// log index from before its outcome. The leader rejects the UPDATE if outcomes after that index
+/// have been discarded, or if the zone has entered the placement group since. Unlike [RequestAge],
+/// this check compares no clocks.
 final class LateCopies {
   private LateCopies() {}
 
   /// Returns the rejection of a request without a recorded outcome, if its outcome may have been
-  /// discarded or could not be recorded. A sender that is still waiting renews the fence.
+  /// discarded or could not be recorded.
   static Optional<EditOutcome> rejection(EditRequest request, GroupState state) {
     var fence = fenceIndex(request);
     if (fence.isEmpty()
@@ -36,21 +37,17 @@ final class LateCopies {
   /// Returns the changeset that records a rejection, or empty if the rejection needs no record.
   static Optional<FinishedChangeset> recordOf(EditRequest request, EditOutcome rejection) {
     if (fenceIndex(request).isEmpty()
-        || !(rejection instanceof EditOutcome.Rejected(var refused))) {
+        || !(rejection instanceof EditOutcome.Rejected(var refused))
+        || refused.getKind() != Refused.Kind.PRECONDITION) {
       return Optional.empty();
     }
-    return switch (refused.getKind()) {
-      // The request may be repeated after these rejections.
-      case EXPIRED, MOVING, NO_SUCH_ZONE, STALE, OVERLOADED -> Optional.empty();
-      default ->
-          Optional.of(
-              FinishedChangeset.newBuilder()
-                  .setRequestId(request.requestId())
-                  .setAuthor(request.author())
-                  .setNode(request.node())
-                  .setRefused(refused)
-                  .build());
-    };
+    return Optional.of(
+        FinishedChangeset.newBuilder()
+            .setRequestId(request.requestId())
+            .setAuthor(request.author())
+            .setNode(request.node())
+            .setRefused(refused)
+            .build());
   }
 
   private static OptionalLong fenceIndex(EditRequest request) {

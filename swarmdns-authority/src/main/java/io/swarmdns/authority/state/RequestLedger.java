@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
 
 /// Records the outcomes of recent requests, so that a retried request is not applied twice.
 ///
@@ -22,6 +23,9 @@ public final class RequestLedger {
 
   private final SequencedMap<ByteString, Outcome> byRequest = new LinkedHashMap<>();
   private long forgottenUntilMillis;
+
+  /// The newest outcome that was discarded, or a later one.
+  private @Nullable Outcome lastForgotten;
 
   /// The recorded outcome of one request.
   ///
@@ -75,7 +79,7 @@ public final class RequestLedger {
 
   /// The log index up to which outcomes might have been discarded.
   synchronized long forgottenUntilIndex() {
-    return byRequest.isEmpty() ? 0 : byRequest.firstEntry().getValue().message().getIndex();
+    return lastForgotten == null ? 0 : lastForgotten.message().getIndex();
   }
 
   /// Discards the oldest outcomes until the limits on age and number are met.
@@ -87,6 +91,7 @@ public final class RequestLedger {
         return;
       }
       oldestFirst.remove();
+      lastForgotten = outcome;
       // A time from a clock that was ahead would disable the check for old requests until that
       // date.
       boolean isFuture = forgottenUntilMillis > nowMillis + RETENTION_MILLIS;
@@ -106,7 +111,9 @@ public final class RequestLedger {
     byRequest.clear();
     byRequest.putAll(others);
     forgottenUntilMillis = 0;
+    lastForgotten = null;
     if (!byRequest.isEmpty()) {
+      lastForgotten = byRequest.firstEntry().getValue();
       forgottenUntilMillis = byRequest.lastEntry().getValue().timeMillis() - RETENTION_MILLIS;
     }
     if (byRequest.size() >= COUNT_MAX) {

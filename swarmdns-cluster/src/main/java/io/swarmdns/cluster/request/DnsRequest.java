@@ -95,8 +95,9 @@ record DnsRequest(
     return empty;
   }
 
-  static boolean isServfail(byte[] response) {
-    return response.length >= HEADER_BYTES && (response[3] & 0xf) == Rcode.SERVFAIL;
+  /// Returns the RCODE in the header of a response.
+  static int rcode(byte[] response) {
+    return response.length < HEADER_BYTES ? Rcode.SERVFAIL : response[3] & 0xf;
   }
 
   private static int opcode(byte[] message) {

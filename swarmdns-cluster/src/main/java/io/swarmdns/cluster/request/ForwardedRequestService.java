@@ -103,8 +103,9 @@ public final class ForwardedRequestService extends RequestsGrpc.RequestsImplBase
 
   private void answer(RelayedQuery query, String node, ResponseStream<RequestAnswer> responses) {
     try {
-      if (query.hasFence()) {
-        handler.get().updates().prepareFor(query.getFence());
+      if (query.hasFence() && query.getMessage().isEmpty()) {
+        responses.complete(newAnswer(query).build());
+        return;
       }
       var end =
           handler

@@ -14,8 +14,10 @@ import io.swarmdns.authority.xfrout.XfrSink;
 import io.swarmdns.cluster.replica.HolderChannels;
 import io.swarmdns.cluster.request.DnsRequest.RequestType;
 import io.swarmdns.cluster.request.DnsRequestHandler.Outcome;
+import io.swarmdns.cluster.request.HedgedUpdate.Result;
 import io.swarmdns.peer.channel.GatedCall;
 import io.swarmdns.proto.RelayedQuery;
+import io.swarmdns.proto.RequestAnswer;
 import io.swarmdns.proto.RequestsGrpc;
 import io.swarmdns.proto.UpdateFence;
 import io.swarmdns.zone.name.ZoneId;
@@ -31,13 +33,18 @@ import java.util.function.Supplier;
 
 /// Forwards a request to a node that holds the zone. Thread-safe.
 public final class RequestForwarder {
+  /// Far below the time for which the leader keeps the outcomes of requests.
+  private static final Duration FENCE_AGE_MAX = Duration.ofMinutes(1);
+
   private final ServedZones zones;
   private final HolderChannels holders;
   private final Supplier<Settings> settings;
   private final Timeouts timeouts;
 
-  /// The positions that a holder of each placement group has reported last.
-  private final Map<Integer, UpdateFence> fences = new ConcurrentHashMap<>();
+  /// The fence that a holder of each placement group has reported last.
+  private final Map<Integer, ReportedFence> fences = new ConcurrentHashMap<>();
+
+  private record ReportedFence(UpdateFence fence, long nanos) {}
 
   /// A transfer has no timeout, because its duration depends on the zone and on the client.
   ///
@@ -98,35 +105,40 @@ public final class RequestForwarder {
             && now.primarySource(zone).isEmpty()
             && message.repeatsIfMoving();
     return mayHedge
-        ? forwardHedged(fence(group, now), nodes, message, sink)
+        ? forwardHedged(group, nodes, message, sink)
         : forwardInTurn(nodes, message, sink);
   }
 
-  private UpdateFence fence(int group, Settings now) {
-    var reported = fences.getOrDefault(group, UpdateFence.getDefaultInstance());
-    return reported.toBuilder()
-        .setGroup(group)
-        .setSettingsIndex(Math.max(reported.getSettingsIndex(), now.order().applied()))
-        .setRequiredIndex(now.order().latest())
-        .build();
-  }
-
   private Optional<Outcome> forwardHedged(
-      UpdateFence fence, List<Channel> nodes, ClientMessage message, XfrSink sink)
+      int group, List<Channel> nodes, ClientMessage message, XfrSink sink)
       throws InterruptedException {
-    var answer =
-        new HedgedUpdate(timeouts.hedge(), timeouts.update())
-            .send(nodes, () -> query(message).setFence(fence).build())
-            .orElse(null);
-    if (answer == null) {
+    var hedged = new HedgedUpdate(timeouts.hedge(), timeouts.update());
+    var reported = fences.get(group);
+    var fence =
+        reported != null && System.nanoTime() - reported.nanos() < FENCE_AGE_MAX.toNanos()
+            ? Optional.of(reported.fence())
+            : hedged.requestFence(nodes, group);
+    if (fence.isEmpty()) {
       return Optional.empty();
     }
-    fences.put(fence.getGroup(), answer.getFence());
+    return switch (hedged.send(nodes, () -> query(message).setFence(fence.get()).build())) {
+      case Result.Recorded(var answer) -> Optional.of(deliver(answer, sink));
+      case Result.NotApplied(var answer) -> Optional.of(deliver(answer, sink));
+      // This node must not handle the UPDATE itself, because it might respond with a refusal.
+      case Result.Unknown(var servfail) ->
+          Optional.of(servfail.isPresent() ? deliver(servfail.get(), sink) : Outcome.FAILED);
+      case Result.NotSent _ -> Optional.empty();
+    };
+  }
+
+  private Outcome deliver(RequestAnswer answer, XfrSink sink) throws InterruptedException {
+    fences.put(
+        answer.getFence().getGroup(), new ReportedFence(answer.getFence(), System.nanoTime()));
     if (answer.getMessage().isEmpty()) {
-      return Optional.of(Outcome.MOVING);
+      return Outcome.MOVING;
     }
     sink.send(answer.getMessage().toByteArray());
-    return Optional.of(Outcome.ANSWERED);
+    return Outcome.ANSWERED;
   }
 
   private Optional<Outcome> forwardInTurn(List<Channel> nodes, ClientMessage message, XfrSink sink)

@@ -105,22 +105,11 @@ public record UpdateHandler(
             zone.resolver().settings().order().applied());
   }
 
-  /// Waits for the settings that the sender of a fence has seen. With older keys or grants, this
-  /// node could refuse an UPDATE that another holder applies.
-  ///
-  /// @throws StatusRuntimeException if this node cannot catch up
-  void prepareFor(UpdateFence fence) {
-    if (settings.get().order().applied() < fence.getRequiredIndex()) {
-      groups.apply(0).orElseThrow().catchUp();
-    }
-  }
-
-  /// Returns a fence with the current positions of this node.
+  /// Returns a fence with the current position of this node.
   UpdateFence renewed(UpdateFence fence) {
     return UpdateFence.newBuilder()
         .setGroup(fence.getGroup())
         .setLogIndex(groupOf(fence).state().visibleIndex())
-        .setSettingsIndex(settings.get().order().applied())
         .build();
   }
 
@@ -219,7 +208,11 @@ public record UpdateHandler(
       if (outcome instanceof EditOutcome.Rejected(var refused)
           && refused.getKind() == Refused.Kind.STALE) {
         groups.apply(0).orElseThrow().catchUp();
-        return fence.isPresent() ? OUTDATED.duringMove() : OUTDATED;
+        return OUTDATED;
+      }
+      if (outcome instanceof EditOutcome.Rejected(var refused)
+          && refused.getKind() == Refused.Kind.EXPIRED) {
+        group.catchUp(); // The renewed fence must not be outdated too.
       }
     } catch (StatusRuntimeException | ExecutionException | CompletionException e) {
       return new Result(Rcode.SERVFAIL, ExceptionText.of(e));
@@ -250,13 +243,10 @@ public record UpdateHandler(
     };
   }
 
-  /// Makes the leader reject this copy if its outcome may have been discarded, or if the views or
-  /// grants have changed since the copy was sent.
+  /// Makes the leader reject this copy if its outcome may have been discarded.
   private static void addFence(
       SubmitRequest.Builder request, UpdateFence fence, UpdateRequest updateRequest) {
-    request
-        .setFenceIndex(fence.getLogIndex())
-        .setResolvedIndex(Math.min(request.getResolvedIndex(), fence.getSettingsIndex()));
+    request.setFenceIndex(fence.getLogIndex());
     var ownId = UpdateRequestId.ownId(updateRequest.asReceived);
     if (!ownId.equals(request.getChangeset().getRequestId())) {
       // A retransmission is recognized only until the zone's next change, so its copies need an

@@ -51,7 +51,9 @@ class RequestForwarderTest {
   private static final String NOTIFY = "000020000001000000000000016100" + "00060001";
   private static final String QUERY = "000000000001000000000000016100" + "00010001";
   private static final String AXFR = "000000000001000000000000016100" + "00fc0001";
+  private static final long FIRST_FENCE = 5;
   private static final Duration SHORT = Duration.ofMillis(20);
+  private static final Duration DEADLINE = Duration.ofSeconds(1);
   private static final Duration LONG = Duration.ofMinutes(2);
 
   private final List<Integer> rcodes = new ArrayList<>();
@@ -63,6 +65,7 @@ class RequestForwarderTest {
     private final @Nullable Status status;
     private final List<RequestAnswer> answers;
     final List<RelayedQuery> received = new ArrayList<>();
+    boolean reportsFence = true;
     @Nullable Deadline deadline;
 
     Holder(@Nullable Status status, RequestAnswer... answers) {
@@ -80,8 +83,16 @@ class RequestForwarderTest {
       deadline = options.getDeadline();
       Executor executor = Objects.requireNonNullElse(options.getExecutor(), Runnable::run);
       return new ClientCall<>() {
+        private ClientCall.@Nullable Listener<R> started;
+
         @Override
         public void start(ClientCall.Listener<R> listener, Metadata headers) {
+          started = listener;
+        }
+
+        private void respond(
+            ClientCall.Listener<R> listener, List<RequestAnswer> answers, @Nullable Status status) {
+          var headers = new Metadata();
           if (status == null) {
             long nanos = Objects.requireNonNull(deadline).timeRemaining(TimeUnit.NANOSECONDS);
             CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, executor)
@@ -97,7 +108,14 @@ class RequestForwarderTest {
 
         @Override
         public void sendMessage(Q message) {
-          received.add((RelayedQuery) message);
+          var listener = Objects.requireNonNull(started);
+          var query = (RelayedQuery) message;
+          if (query.getMessage().isEmpty() && reportsFence) {
+            respond(listener, List.of(fence(FIRST_FENCE)), Status.OK);
+          } else {
+            received.add(query);
+            respond(listener, answers, status);
+          }
         }
 
         @Override
@@ -112,6 +130,12 @@ class RequestForwarderTest {
     }
   }
 
+  /// Returns an answer without a DNS message.
+  private static RequestAnswer fence(long index) {
+    var fence = UpdateFence.newBuilder().setGroup(1).setLogIndex(index);
+    return RequestAnswer.newBuilder().setFence(fence).build();
+  }
+
   private static Holder silent() {
     return new Holder(null);
   }
@@ -120,7 +144,8 @@ class RequestForwarderTest {
     byte[] response = new byte[12];
     response[3] = (byte) rcode;
     return new Holder(
-        Status.OK, RequestAnswer.newBuilder().setMessage(ByteString.copyFrom(response)).build());
+        Status.OK,
+        fence(FIRST_FENCE).toBuilder().setMessage(ByteString.copyFrom(response)).build());
   }
 
   private void set(Setting.Builder setting) {
@@ -181,18 +206,62 @@ class RequestForwarderTest {
   @Test
   void anUpdateEndsAtItsDeadline() throws InterruptedException {
     setLevel(FeatureLevel.HEDGED_UPDATES);
-    assertEquals(Optional.empty(), forward(forwarder(SHORT, SHORT), UPDATE, silent(), silent()));
+    assertEquals(
+        Optional.of(Outcome.FAILED),
+        forward(forwarder(SHORT, DEADLINE), UPDATE, silent(), silent()));
   }
 
   @Test
   void aRepeatedUpdateHasTheFenceThatTheHolderHasReported() throws InterruptedException {
     setLevel(FeatureLevel.HEDGED_UPDATES);
-    var renewed = UpdateFence.newBuilder().setGroup(1).setLogIndex(70).setSettingsIndex(9).build();
-    var holder = new Holder(Status.OK, RequestAnswer.newBuilder().setFence(renewed).build());
+    var holder = new Holder(Status.OK, fence(70));
     var forwarder = forwarder(LONG, LONG);
     assertEquals(Optional.of(Outcome.MOVING), forward(forwarder, UPDATE, holder));
     forward(forwarder, UPDATE, holder);
-    assertEquals(renewed, holder.received.getLast().getFence());
+    assertEquals(
+        List.of(FIRST_FENCE, 70L),
+        holder.received.stream().map(query -> query.getFence().getLogIndex()).toList());
+  }
+
+  @Test
+  void theNextHolderReportsTheFenceWhileTheFirstIsSilent() throws InterruptedException {
+    setLevel(FeatureLevel.HEDGED_UPDATES);
+    var first = silent();
+    first.reportsFence = false;
+    var second = answering(Rcode.NOERROR);
+    forward(forwarder(SHORT, LONG), UPDATE, first, second);
+    assertEquals(List.of(Rcode.NOERROR), rcodes);
+    assertEquals(FIRST_FENCE, second.received.getFirst().getFence().getLogIndex());
+  }
+
+  /// The leader may have applied the first copy, and then forgotten its outcome.
+  @Test
+  void theFenceIsNotRenewedAfterACallThatMayHaveBeenApplied() throws InterruptedException {
+    setLevel(FeatureLevel.HEDGED_UPDATES);
+    var broken = new Holder(Status.UNAVAILABLE);
+    assertEquals(
+        Optional.of(Outcome.FAILED),
+        forward(forwarder(LONG, LONG), UPDATE, broken, new Holder(Status.OK, fence(70))));
+  }
+
+  @Test
+  void aRefusalDoesNotCountWhileAnotherHolderMayApplyItsCopy() throws InterruptedException {
+    setLevel(FeatureLevel.HEDGED_UPDATES);
+    assertEquals(
+        Optional.of(Outcome.FAILED),
+        forward(forwarder(SHORT, DEADLINE), UPDATE, silent(), answering(Rcode.NOTAUTH)));
+    assertEquals(List.of(), rcodes);
+  }
+
+  @Test
+  void aRefusalCountsIfNoOtherHolderHasACopy() throws InterruptedException {
+    setLevel(FeatureLevel.HEDGED_UPDATES);
+    var gated =
+        GatedCall.onChannel(silent(), () -> CompletableFuture.completedFuture(Status.UNAVAILABLE));
+    var unused = silent();
+    forward(forwarder(LONG, LONG), UPDATE, gated, answering(Rcode.REFUSED), unused);
+    assertEquals(List.of(Rcode.REFUSED), rcodes);
+    assertEquals(List.of(), unused.received);
   }
 
   private void assertNotSentAgain() throws InterruptedException {

@@ -150,20 +150,4 @@ class SuspendedHolderIT {
     assertEquals("NOERROR", send(delete("retransmitted")));
     assertLateCopyHasNoEffect("retransmitted");
   }
-
-  @Test
-  void aLaterGrantDoesNotPermitARefusedUpdate() throws IOException {
-    owner.load("closed.test", "www A 192.0.2.1\n");
-    owner.run("zone move closed.test 1");
-    cluster.awaitStable();
-    var zone = Name.fromString("closed.test.");
-    var update = new Update(zone);
-    update.add(Name.fromString("refused", zone), Type.A, 60, "192.0.2.7");
-    suspendNextCall();
-    assertEquals("REFUSED", send(update));
-    owner.run("grant update closed.test --from 127.0.0.0/8");
-    assertEquals(1, holder.resume());
-    assertEquals("NOERROR", send(new Update(zone)));
-    assertFalse(owner.run("zone export closed.test").contains("refused"));
-  }
 }
