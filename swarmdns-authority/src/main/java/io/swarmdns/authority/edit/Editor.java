@@ -12,6 +12,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.UploadPart;
 import io.swarmdns.raft.log.LogListener;
+import io.swarmdns.raft.log.LogRole;
 import io.swarmdns.raft.log.ReplicatedLog;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.store.Proposal;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
@@ -63,6 +65,9 @@ public final class Editor {
   /// next committed entry resets the count.
   private static final int PERSISTENT_FAILURES = 3;
 
+  /// A new leader needs one round trip to commit its first entry.
+  private static final long TAKEOVER_MILLIS_MAX = 500;
+
   private final GroupState state;
   private final ProposedVersions proposedVersions;
   private final ReplicatedLog log;
@@ -76,6 +81,9 @@ public final class Editor {
   private final int batchBytesMax;
 
   private volatile boolean isLeader;
+
+  /// Completes when the next period of leadership begins.
+  private volatile CompletableFuture<Void> nextLeadership = new CompletableFuture<>();
 
   /// The number of tasks that were passed to the serial executor and have not finished.
   private final AtomicInteger scheduledTasks = new AtomicInteger();
@@ -266,6 +274,15 @@ public final class Editor {
     return isLeader;
   }
 
+  /// Waits briefly if this node has won an election, but does not accept edits yet. The followers
+  /// already know the new leader, and a rejection would cost their requests another round trip.
+  public CompletableFuture<Void> awaitTakeover() {
+    var next = nextLeadership;
+    return isLeader || log.status().role() != LogRole.NEW_LEADER
+        ? CompletableFuture.completedFuture(null)
+        : next.copy().completeOnTimeout(null, TAKEOVER_MILLIS_MAX, TimeUnit.MILLISECONDS);
+  }
+
   /// Returns the outcome for a new task that must not be queued, or empty if the task is admitted
   /// to the queue.
   private Optional<EditOutcome> admit(Task task) {
@@ -290,6 +307,9 @@ public final class Editor {
     proposedVersions.begin(leadership);
     preparer.begin();
     work();
+    var begun = nextLeadership;
+    nextLeadership = new CompletableFuture<>();
+    begun.complete(null);
   }
 
   private void end() {

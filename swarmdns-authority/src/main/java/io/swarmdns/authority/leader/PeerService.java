@@ -80,11 +80,15 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     var caller = Caller.currentNode();
     return new SubmitRequestStream(
         (ServerCallStreamObserver<ReplyBatch>) observer,
-        request ->
-            rejection(caller, request)
-                .map(CompletableFuture::completedFuture)
-                .orElseGet(() -> submit(withReceiver(caller, request))),
+        request -> editor.awaitTakeover().thenCompose(_ -> submitForwarded(caller, request)),
         sender);
+  }
+
+  private CompletableFuture<EditOutcome> submitForwarded(
+      Optional<CertifiedSubject> caller, SubmitRequest request) {
+    return rejection(caller, request)
+        .map(CompletableFuture::completedFuture)
+        .orElseGet(() -> submit(withReceiver(caller, request)));
   }
 
   /// Returns the outcome for a forwarded request that this node does not accept, or empty if the

@@ -24,7 +24,10 @@ import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneText;
+import io.swarmdns.raft.log.LogHealth;
 import io.swarmdns.raft.log.LogListener;
+import io.swarmdns.raft.log.LogRole;
+import io.swarmdns.raft.log.LogStatus;
 import io.swarmdns.raft.log.OutcomeUnknownException;
 import io.swarmdns.raft.log.StubLog;
 import io.swarmdns.zone.check.ZoneTextLoader;
@@ -37,9 +40,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -80,6 +87,23 @@ final class EditorTest {
     private long index;
     private boolean broken;
     private boolean losesEntries;
+    private final List<LogListener> listeners = new ArrayList<>();
+    private LogRole role = LogRole.LEADER;
+
+    @Override
+    public LogStatus status() {
+      return new LogStatus(
+          role,
+          Optional.empty(),
+          OptionalLong.empty(),
+          1,
+          index,
+          index,
+          -1,
+          Set.of(),
+          Map.of(),
+          new LogHealth.Ok());
+    }
 
     @Override
     public CompletableFuture<Long> propose(byte[] entry) {
@@ -111,6 +135,7 @@ final class EditorTest {
 
     @Override
     public void subscribe(LogListener listener) {
+      listeners.add(listener);
       listener.leadershipGained(1);
     }
 
@@ -294,6 +319,20 @@ final class EditorTest {
     assertCommitted(edit(ZoneEdit.newBuilder().setRemove(true), ByteString.EMPTY));
     assertCommitted(edit(creation(), ByteString.EMPTY));
     assertEquals(Refused.Kind.EXPIRED, refusal(forwardedCopy(requestId(), fence)));
+  }
+
+  @Test
+  void onlyANewLeaderDelaysRequestsUntilItAcceptsEdits() {
+    log.listeners.forEach(listener -> listener.leadershipLost(1));
+    log.role = LogRole.FOLLOWER;
+    assertTrue(editor.awaitTakeover().isDone());
+
+    log.role = LogRole.NEW_LEADER;
+    assertFalse(
+        editor.awaitTakeover().thenApply(_ -> editor.isLeader()).join(), "after the timeout");
+    var delayed = editor.awaitTakeover();
+    log.listeners.forEach(listener -> listener.leadershipGained(2));
+    assertTrue(delayed.isDone());
   }
 
   @Test
