@@ -31,7 +31,7 @@ final class LateCopies {
     return Optional.of(
         EditOutcome.rejected(
             Refused.Kind.EXPIRED,
-            "the leader cannot tell whether the forwarded UPDATE was already answered"));
+            "the leader cannot determine whether the forwarded UPDATE was already answered"));
   }
 
   /// Returns the changeset that records a rejection, or empty if the rejection needs no record.

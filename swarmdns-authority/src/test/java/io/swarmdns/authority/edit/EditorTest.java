@@ -311,6 +311,15 @@ final class EditorTest {
     assertCommitted(forwardedCopy(request, state.visibleIndex()));
   }
 
+  @Test
+  void aFenceIsValidIfOnlyEarlierOutcomesWereForgotten() throws ChangesetRefused {
+    setFeatureLevel(FeatureLevel.HEDGED_UPDATES);
+    long fence = state.visibleIndex();
+    now = now.plusMillis(RequestLedger.RETENTION_MILLIS + 1);
+    assertCommitted(setAddress(requestId(), "192.0.2.2", now));
+    assertCommitted(forwardedCopy(requestId(), fence));
+  }
+
   /// The zone may have been in another placement group, which has applied the UPDATE.
   @Test
   void aLateCopyIsRejectedAfterTheZoneHasLeftAndReturned() throws ChangesetRefused {

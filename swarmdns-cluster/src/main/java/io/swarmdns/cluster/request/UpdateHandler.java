@@ -249,8 +249,8 @@ public record UpdateHandler(
     request.setFenceIndex(fence.getLogIndex());
     var ownId = UpdateRequestId.ownId(updateRequest.asReceived);
     if (!ownId.equals(request.getChangeset().getRequestId())) {
-      // A retransmission is recognized only until the zone's next change, so its copies need an
-      // outcome of their own.
+      // A retransmission is recognized only until the zone's next change, so its copies need a
+      // separate outcome.
       request.getChangesetBuilder().setRequestId(ownId);
       request.setUpdate(ByteString.copyFrom(DnsRequest.emptyUpdate(updateRequest.withoutTsig)));
     }
