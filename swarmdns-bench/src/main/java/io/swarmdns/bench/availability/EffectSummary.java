@@ -3,8 +3,8 @@ package io.swarmdns.bench.availability;
 import java.util.List;
 import java.util.function.Function;
 
-/// The statistics of one phase of several faults. The percentiles are those of each fault's slowest
-/// request.
+/// The statistics of one phase of several faults. Percentiles are computed over the slowest request
+/// of each fault.
 ///
 /// @param overTimeout the number of requests that took longer than common clients wait
 record EffectSummary(

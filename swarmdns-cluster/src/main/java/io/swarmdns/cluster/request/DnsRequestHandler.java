@@ -58,6 +58,7 @@ public record DnsRequestHandler(
   private static final Logger LOG = LoggerFactory.getLogger(DnsRequestHandler.class);
   private static final RateLimitedLogger REFUSAL_LOG = new RateLimitedLogger(LOG);
   private static final RateLimitedLogger TSIG_ERROR_LOG = new RateLimitedLogger(LOG);
+  private static final RateLimitedLogger FORWARDING_LOG = new RateLimitedLogger(LOG);
 
   private static final String TRANSFER_DENIED = "transfer of {} denied for {}: {}";
   private static final String UPDATE_NOT_APPLIED = "UPDATE of {} from {} made no change ({}): {}";
@@ -102,6 +103,9 @@ public record DnsRequestHandler(
     /// An UPDATE has met a move of its zone, or its fence is outdated. Nothing was applied or sent,
     /// so the caller repeats it.
     MOVING,
+    /// No holder has responded to a forwarded UPDATE, which may have been applied. Nothing was
+    /// sent.
+    RESULT_UNKNOWN,
     /// The response is incomplete.
     FAILED
   }
@@ -200,6 +204,25 @@ public record DnsRequestHandler(
                   sink.send(
                       conversation.sign(truncateToFit(next, plain, client, key), nowSeconds())));
     };
+  }
+
+  /// Responds with SERVFAIL to an UPDATE whose outcome was [Outcome#RESULT_UNKNOWN]. The response
+  /// is signed, or the client would report a TSIG error instead.
+  Outcome failForwardedUpdate(ZoneId zone, ClientMessage message, XfrSink sink)
+      throws InterruptedException {
+    var received = verify(message);
+    metrics.countUpdate(Rcode.SERVFAIL);
+    FORWARDING_LOG.warn(
+        "UPDATE of {} from {} got no response from a node that holds the zone; "
+            + "the change may have been applied",
+        zone,
+        requester(message.client(), received));
+    byte[] response = DnsRequest.parse(message.bytes()).orElseThrow().response(Rcode.SERVFAIL);
+    sink.send(
+        received instanceof Received.Signed(_, _, var session)
+            ? session.sign(response, nowSeconds())
+            : response);
+    return Outcome.ANSWERED;
   }
 
   /// Responds to a malformed UPDATE with FORMERR, because the query engine's default response would

@@ -121,7 +121,7 @@ public final class ForwardedRequestService extends RequestsGrpc.RequestsImplBase
                   });
       switch (end) {
         case ANSWERED, UNANSWERED -> responses.complete();
-        case MALFORMED, FAILED -> responses.fail(Status.UNAVAILABLE);
+        case MALFORMED, FAILED, RESULT_UNKNOWN -> responses.fail(Status.UNAVAILABLE);
         case MOVING -> {
           if (query.hasFence()) {
             responses.complete(newAnswer(query).build());

@@ -26,8 +26,8 @@ import java.util.function.Supplier;
 /// have a fence, which makes its copies harmless.
 ///
 /// @param delay the time after which the next holder gets a copy, unless a call ends earlier
-/// @param timeout the time after which all calls are abandoned
-record HedgedUpdate(Duration delay, Duration timeout) {
+/// @param deadline ends all calls, including those for the fence
+record HedgedUpdate(Duration delay, Deadline deadline) {
   /// The result of one copy, or of all copies together.
   sealed interface Result {
     /// The log has recorded this outcome, so every other copy gets the same one.
@@ -77,7 +77,6 @@ record HedgedUpdate(Duration delay, Duration timeout) {
   private Result send(
       List<Channel> holders, Supplier<RelayedQuery> query, Function<RequestAnswer, Result> classify)
       throws InterruptedException {
-    var deadline = Deadline.after(timeout.toNanos(), TimeUnit.NANOSECONDS);
     var arriving = new LinkedBlockingQueue<Result>();
     var calls = new ArrayList<ClientCall<RelayedQuery, RequestAnswer>>();
     Result combined = new Result.NotSent();
@@ -85,7 +84,7 @@ record HedgedUpdate(Duration delay, Duration timeout) {
     try {
       while (finished < holders.size() && !deadline.isExpired()) {
         if (calls.size() < holders.size()) {
-          calls.add(start(holders.get(calls.size()), query.get(), deadline, classify, arriving));
+          calls.add(start(holders.get(calls.size()), query.get(), classify, arriving));
         }
         long waitNanos = deadline.timeRemaining(TimeUnit.NANOSECONDS);
         if (calls.size() < holders.size()) {
@@ -121,10 +120,9 @@ record HedgedUpdate(Duration delay, Duration timeout) {
   }
 
   /// Starts a call that adds exactly one element to `results`.
-  private static ClientCall<RelayedQuery, RequestAnswer> start(
+  private ClientCall<RelayedQuery, RequestAnswer> start(
       Channel holder,
       RelayedQuery query,
-      Deadline deadline,
       Function<RequestAnswer, Result> classify,
       BlockingQueue<Result> results) {
     var call =

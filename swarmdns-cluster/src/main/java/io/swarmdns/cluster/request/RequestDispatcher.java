@@ -173,7 +173,9 @@ public final class RequestDispatcher implements Relay {
       var forwarded =
           handlers.forwarder().forward(zone.get().id(), zone.get().group(), holders, message, sink);
       if (forwarded.isPresent()) {
-        return forwarded.get();
+        return forwarded.get() == Outcome.RESULT_UNKNOWN
+            ? handlers.local().failForwardedUpdate(zone.get().id(), message, sink)
+            : forwarded.get();
       }
     }
     // Waiting for a move does not help if the holders are unreachable.
@@ -193,7 +195,7 @@ public final class RequestDispatcher implements Relay {
       DeferredQuery exchange, Outcome end, @Nullable SingleMessageSink only) {
     switch (end) {
       case MALFORMED -> exchange.failed();
-      case FAILED, MOVING -> failTemporarily(exchange);
+      case FAILED, MOVING, RESULT_UNKNOWN -> failTemporarily(exchange);
       case UNANSWERED -> exchange.unanswered();
       case ANSWERED -> {
         if (only == null) {

@@ -4,6 +4,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.Context;
+import io.grpc.Deadline;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /// Forwards a request to a node that holds the zone. Thread-safe.
@@ -112,7 +114,8 @@ public final class RequestForwarder {
   private Optional<Outcome> forwardHedged(
       int group, List<Channel> nodes, ClientMessage message, XfrSink sink)
       throws InterruptedException {
-    var hedged = new HedgedUpdate(timeouts.hedge(), timeouts.update());
+    var deadline = Deadline.after(timeouts.update().toNanos(), TimeUnit.NANOSECONDS);
+    var hedged = new HedgedUpdate(timeouts.hedge(), deadline);
     var reported = fences.get(group);
     var fence =
         reported != null && System.nanoTime() - reported.nanos() < FENCE_AGE_MAX.toNanos()
@@ -126,7 +129,8 @@ public final class RequestForwarder {
       case Result.NotApplied(var answer) -> Optional.of(deliver(answer, sink));
       // This node must not handle the UPDATE itself, because it might respond with a refusal.
       case Result.Unknown(var servfail) ->
-          Optional.of(servfail.isPresent() ? deliver(servfail.get(), sink) : Outcome.FAILED);
+          Optional.of(
+              servfail.isPresent() ? deliver(servfail.get(), sink) : Outcome.RESULT_UNKNOWN);
       case Result.NotSent _ -> Optional.empty();
     };
   }

@@ -66,7 +66,7 @@ class RequestForwarderTest {
     private final List<RequestAnswer> answers;
     final List<RelayedQuery> received = new ArrayList<>();
     boolean reportsFence = true;
-    @Nullable Deadline deadline;
+    final List<@Nullable Deadline> deadlines = new ArrayList<>();
 
     Holder(@Nullable Status status, RequestAnswer... answers) {
       this.status = status;
@@ -80,7 +80,8 @@ class RequestForwarderTest {
 
     @Override
     public <Q, R> ClientCall<Q, R> newCall(MethodDescriptor<Q, R> method, CallOptions options) {
-      deadline = options.getDeadline();
+      var deadline = options.getDeadline();
+      deadlines.add(deadline);
       Executor executor = Objects.requireNonNullElse(options.getExecutor(), Runnable::run);
       return new ClientCall<>() {
         private ClientCall.@Nullable Listener<R> started;
@@ -207,8 +208,18 @@ class RequestForwarderTest {
   void anUpdateEndsAtItsDeadline() throws InterruptedException {
     setLevel(FeatureLevel.HEDGED_UPDATES);
     assertEquals(
-        Optional.of(Outcome.FAILED),
+        Optional.of(Outcome.RESULT_UNKNOWN),
         forward(forwarder(SHORT, DEADLINE), UPDATE, silent(), silent()));
+  }
+
+  @Test
+  void theFenceAndTheUpdateShareOneDeadline() throws InterruptedException {
+    setLevel(FeatureLevel.HEDGED_UPDATES);
+    var first = new Holder(Status.UNAVAILABLE);
+    first.reportsFence = false;
+    forward(forwarder(LONG, LONG), UPDATE, first, answering(Rcode.NOERROR));
+    assertEquals(2, first.deadlines.size());
+    assertEquals(first.deadlines.getFirst(), first.deadlines.getLast());
   }
 
   @Test
@@ -240,7 +251,7 @@ class RequestForwarderTest {
     setLevel(FeatureLevel.HEDGED_UPDATES);
     var broken = new Holder(Status.UNAVAILABLE);
     assertEquals(
-        Optional.of(Outcome.FAILED),
+        Optional.of(Outcome.RESULT_UNKNOWN),
         forward(forwarder(LONG, LONG), UPDATE, broken, new Holder(Status.OK, fence(70))));
   }
 
@@ -248,7 +259,7 @@ class RequestForwarderTest {
   void aRefusalDoesNotCountWhileAnotherHolderMayApplyItsCopy() throws InterruptedException {
     setLevel(FeatureLevel.HEDGED_UPDATES);
     assertEquals(
-        Optional.of(Outcome.FAILED),
+        Optional.of(Outcome.RESULT_UNKNOWN),
         forward(forwarder(SHORT, DEADLINE), UPDATE, silent(), answering(Rcode.NOTAUTH)));
     assertEquals(List.of(), rcodes);
   }
@@ -311,7 +322,7 @@ class RequestForwarderTest {
       assertEquals(
           Optional.of(Outcome.ANSWERED),
           forward(forwarder(LONG, SHORT), request, first, answering(Rcode.NOERROR)));
-      assertNotNull(first.deadline);
+      assertNotNull(first.deadlines.getFirst());
     }
   }
 
@@ -319,6 +330,6 @@ class RequestForwarderTest {
   void aTransferHasNoDeadline() throws InterruptedException {
     var holder = answering(Rcode.NOERROR);
     forward(forwarder(SHORT, SHORT), AXFR, holder);
-    assertNull(holder.deadline);
+    assertNull(holder.deadlines.getFirst());
   }
 }

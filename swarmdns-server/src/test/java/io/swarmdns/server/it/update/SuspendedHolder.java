@@ -7,6 +7,7 @@ import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+import io.grpc.Status;
 import io.swarmdns.cluster.replica.HolderChannels;
 import io.swarmdns.cluster.request.RequestDispatcher.Handlers;
 import io.swarmdns.cluster.request.RequestForwarder;
@@ -22,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 /// The forwarding node's call stays open, and the holder receives the UPDATE only at [#resume].
 final class SuspendedHolder implements ClientInterceptor {
   private final List<Runnable> delayed = new ArrayList<>();
-  private boolean suspendsNextCall;
+  private int callsToSuspend;
+  private int callsToBreak;
 
   /// @param forwarding runs in this JVM
   SuspendedHolder(TestNode forwarding) throws ReflectiveOperationException {
@@ -50,7 +52,12 @@ final class SuspendedHolder implements ClientInterceptor {
   }
 
   synchronized void suspendNextCall() {
-    suspendsNextCall = true;
+    callsToSuspend = 1;
+  }
+
+  /// Makes the next calls fail like a connection that is reset after the UPDATE was sent.
+  synchronized void breakNextCalls(int count) {
+    callsToBreak = count;
   }
 
   /// Delivers the delayed UPDATEs, and waits until the holder has processed them.
@@ -74,18 +81,28 @@ final class SuspendedHolder implements ClientInterceptor {
   @Override
   public synchronized <Q, R> ClientCall<Q, R> interceptCall(
       MethodDescriptor<Q, R> method, CallOptions options, Channel holder) {
-    if (!suspendsNextCall) {
+    boolean isBroken = callsToBreak > 0;
+    if (isBroken) {
+      callsToBreak--;
+    } else if (callsToSuspend > 0) {
+      callsToSuspend--;
+    } else {
       return holder.newCall(method, options);
     }
-    suspendsNextCall = false;
     return new ClientCall<>() {
       @Override
       public void sendMessage(Q message) {
-        delay(holder, (RelayedQuery) message);
+        if (!isBroken) {
+          delay(holder, (RelayedQuery) message);
+        }
       }
 
       @Override
-      public void start(ClientCall.Listener<R> listener, Metadata headers) {}
+      public void start(ClientCall.Listener<R> listener, Metadata headers) {
+        if (isBroken) {
+          listener.onClose(Status.UNAVAILABLE, new Metadata());
+        }
+      }
 
       @Override
       public void request(int count) {}

@@ -11,6 +11,7 @@ import io.swarmdns.server.it.TestNode;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.SimpleResolver;
+import org.xbill.DNS.TSIG;
 import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
 
@@ -30,6 +32,7 @@ import org.xbill.DNS.Update;
 @SuppressWarnings("NullAway.Init") // initialized by JUnit
 class SuspendedHolderIT {
   private static final Name ZONE = Name.fromConstantString("held.test.");
+  private static final String SECRET = "c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0MDA=";
 
   private TestCluster cluster;
   private TestNode forwarding;
@@ -49,6 +52,10 @@ class SuspendedHolderIT {
     owner.run("zone move held.test 1");
     owner.run("zone sign held.test");
     owner.run("grant update held.test --from 127.0.0.0/8");
+    var keyFile = home.resolve("key");
+    Files.writeString(
+        keyFile, "key updater { algorithm hmac-sha256; secret \"%s\"; };".formatted(SECRET));
+    owner.run("key import " + keyFile);
     cluster.awaitStable();
     var groups =
         JsonParser.parseString(first.ctl("group", "list", "-o", "json").mustSucceed())
@@ -135,6 +142,19 @@ class SuspendedHolderIT {
     assertEquals("NOERROR", send(delete("later")));
     assertEquals("NOERROR", send(add("later")));
     assertLateCopyHasNoEffect("later");
+  }
+
+  @Test
+  void anUpdateWithAnUnknownResultGetsASignedServfail() throws IOException {
+    var key = new TSIG(TSIG.HMAC_SHA256, "updater.", SECRET);
+    var client = new SimpleResolver(forwarding.dns());
+    client.setTSIGKey(key);
+    client.setTimeout(TestCluster.TIMEOUT);
+    assertEquals(Rcode.NOERROR, client.send(new Update(ZONE)).getRcode());
+    holder.breakNextCalls(2);
+    var response = client.send(add("unknown"));
+    assertEquals(Rcode.SERVFAIL, response.getRcode());
+    assertTrue(response.isVerified());
   }
 
   @Test
