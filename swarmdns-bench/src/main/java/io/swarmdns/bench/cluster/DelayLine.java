@@ -9,7 +9,7 @@ import java.util.List;
 /// Delays the IP packets between the nodes of a [NetworkNamespaces], with the program
 /// `delayline.c`. Packets between a node and the host are not delayed.
 ///
-/// Unlike a [DelayProxy], the line does not terminate TCP connections. A lost packet therefore
+/// Unlike a `DelayProxy`, the line does not terminate TCP connections. A lost packet therefore
 /// costs the same retransmission time as on a long link.
 public final class DelayLine implements AutoCloseable {
   private static final String INTERFACE = "delay";

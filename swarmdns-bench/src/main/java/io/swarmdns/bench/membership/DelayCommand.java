@@ -1,6 +1,6 @@
 package io.swarmdns.bench.membership;
 
-import io.swarmdns.bench.cluster.DelayProxy;
+import io.swarmdns.testkit.peer.DelayProxy;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;

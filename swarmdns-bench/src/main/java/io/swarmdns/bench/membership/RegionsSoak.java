@@ -18,7 +18,7 @@ import java.util.List;
 /// nodes, and 80 ms between either of them and the third.
 ///
 /// Each node advertises an address that differs from its listening address. In every network
-/// namespace, a [io.swarmdns.bench.cluster.DelayProxy] listens on the advertised address and
+/// namespace, a [io.swarmdns.testkit.peer.DelayProxy] listens on the advertised address and
 /// forwards connections to the node with added latency.
 record RegionsSoak(ClusterBenchCommand soak, NetworkNamespaces network, double minutes) {
   private static final String ORIGIN = "regions.test.";

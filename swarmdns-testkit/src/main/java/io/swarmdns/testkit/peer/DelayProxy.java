@@ -1,4 +1,4 @@
-package io.swarmdns.bench.cluster;
+package io.swarmdns.testkit.peer;
 
 import java.io.IOException;
 import java.io.InputStream;
