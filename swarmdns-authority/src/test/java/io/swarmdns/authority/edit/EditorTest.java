@@ -35,6 +35,9 @@ import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneValidator;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
@@ -309,6 +312,25 @@ final class EditorTest {
     assertCommitted(setAddress(requestId(), "192.0.2.2", now));
     assertEquals(Refused.Kind.EXPIRED, refusal(forwardedCopy(request, fence)));
     assertCommitted(forwardedCopy(request, state.visibleIndex()));
+  }
+
+  /// A restarted node, and a follower that has received a snapshot, can become the leader.
+  @Test
+  void aLoggedRejectionSurvivesASnapshot() throws ChangesetRefused, IOException {
+    setFeatureLevel(FeatureLevel.HEDGED_UPDATES);
+    var request = requestId();
+    long fence = state.visibleIndex();
+    assertEquals(Refused.Kind.PRECONDITION, refusal(forwardedCopy(request, fence)));
+    assertCommitted(edit(anotherAddress(), ByteString.EMPTY));
+
+    var bytes = new ByteArrayOutputStream();
+    try (var snapshot = state.snapshot().orElseThrow()) {
+      snapshot.writeTo(bytes);
+    }
+    long index = state.position().index();
+    state.clear();
+    state.restore(new ByteArrayInputStream(bytes.toByteArray()), index, 1);
+    assertEquals(Refused.Kind.PRECONDITION, refusal(forwardedCopy(request, fence)));
   }
 
   @Test

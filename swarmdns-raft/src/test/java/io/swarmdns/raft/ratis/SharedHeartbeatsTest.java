@@ -2,15 +2,21 @@ package io.swarmdns.raft.ratis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.netty.channel.EventLoop;
 import io.swarmdns.raft.log.MemberChange;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -84,6 +90,48 @@ final class SharedHeartbeatsTest {
       assertEquals(
           List.of("after idling", "after a failover"), healthy.machine(healthy.leader()).texts());
     }
+  }
+
+  @Test
+  void heartbeatsContinueWhileEarlierOnesAwaitTheirResponses(@TempDir Path directory)
+      throws Exception {
+    var timing = RatisLogOptions.Timing.FAR;
+    var slack =
+        new RatisLogOptions.Timing(
+            Duration.ofMillis(100),
+            timing.electionMin(),
+            timing.electionMax(),
+            timing.stepDownWait(),
+            timing.requestTimeout(),
+            timing.memberChangeTimeout(),
+            timing.startTimeout());
+    try (var cluster = new RatisCluster(directory, options -> sharing(options).with(slack))) {
+      cluster.start(1);
+      cluster.change(new MemberChange.Add(cluster.join("far")));
+      awaitActiveLeases(cluster, 1);
+      var shared = Objects.requireNonNull(nodes.get(cluster.leader()));
+      var link = ((Map<?, ?>) RatisCluster.field(shared, "links")).values().iterator().next();
+      var loop = (EventLoop) RatisCluster.field(link, "loop");
+      delayResponses(RatisCluster.field(link, "stream"), loop, Duration.ofMillis(350));
+      var sent = (Queue<?>) RatisCluster.field(link, "sent");
+      cluster.await("three heartbeats are in flight", () -> loop.submit(sent::size).get() >= 3);
+      awaitActiveLeases(cluster, 1);
+    }
+  }
+
+  @SuppressWarnings("unchecked") // The field has this type.
+  private static void delayResponses(Object stream, EventLoop loop, Duration delay)
+      throws ReflectiveOperationException {
+    var field = RaftStream.class.getDeclaredField("responses");
+    field.setAccessible(true);
+    var responses = (Consumer<Object>) field.get(stream);
+    Consumer<Object> delayed =
+        response -> {
+          var _ =
+              loop.schedule(
+                  () -> responses.accept(response), delay.toMillis(), TimeUnit.MILLISECONDS);
+        };
+    field.set(stream, delayed);
   }
 
   @Test
