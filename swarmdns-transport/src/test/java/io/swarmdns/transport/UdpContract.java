@@ -392,6 +392,18 @@ public abstract class UdpContract {
   }
 
   @Test
+  void aShedQueryIsTruncated() throws IOException {
+    try (Frontends frontends = start(synchronousRelay(DeferredQuery::shed), "127.0.0.1");
+        DatagramSocket client = new DatagramSocket()) {
+      client.setSoTimeout(RECEIVE_MILLIS);
+      send(client, Queries.query(3), "127.0.0.1", port(frontends));
+      byte[] answer = receive(client);
+      assertEquals(Rcode.NOERROR, Queries.rcode(answer));
+      assertTrue(Queries.isTruncated(answer));
+    }
+  }
+
+  @Test
   void aQueryDroppedByThePeerIsNotAnswered() throws IOException {
     try (Frontends frontends = start(synchronousRelay(DeferredQuery::unanswered), "127.0.0.1");
         DatagramSocket client = new DatagramSocket()) {

@@ -22,6 +22,8 @@ import io.swarmdns.cluster.clock.ClockMonitor;
 import io.swarmdns.cluster.recovery.DuplicateNodeMonitor;
 import io.swarmdns.cluster.recovery.RecoveryMonitor;
 import io.swarmdns.cluster.recovery.RecoveryService;
+import io.swarmdns.cluster.relay.NameListFetcher;
+import io.swarmdns.cluster.relay.NameListService;
 import io.swarmdns.cluster.relay.RelayEndpoints;
 import io.swarmdns.cluster.relay.RouteMonitor;
 import io.swarmdns.cluster.relay.WitnessRelayFilter;
@@ -394,6 +396,9 @@ public final class ClusterNode implements AutoCloseable {
           RouteMonitor.INTERVAL,
           RouteMonitor.INTERVAL,
           () -> routes.update(observer.observe()));
+      var names = new NameListFetcher(served, context.holders()::peerPorts);
+      timer.repeatOn(
+          "name lists", workers, NameListFetcher.INTERVAL, NameListFetcher.INTERVAL, names::run);
     }
     if (!options.isStandalone()) {
       timer.repeatOn(
@@ -417,7 +422,10 @@ public final class ClusterNode implements AutoCloseable {
     var guard = new WitnessRelayFilter(this::settings);
     relay
         .endpoints()
-        .ifPresent(it -> services.add(ServerInterceptors.intercept(it.service(), guard)));
+        .ifPresent(endpoints -> {
+          services.add(ServerInterceptors.intercept(endpoints.service(), guard));
+          services.add(ServerInterceptors.intercept(new NameListService(served), guard));
+        });
     more.forEach(service -> services.add(service.bindService()));
     return services;
   }

@@ -10,6 +10,7 @@ import io.swarmdns.gossip.membership.MembershipSettings;
 import io.swarmdns.gossip.membership.SwimMembership;
 import io.swarmdns.peer.channel.ChannelCounters;
 import io.swarmdns.peer.channel.ClusterServer;
+import io.swarmdns.peer.channel.EventLoops;
 import io.swarmdns.peer.channel.PeerChannels;
 import io.swarmdns.peer.channel.PortBinder;
 import io.swarmdns.peer.enrolment.EnrolmentHandler;
@@ -35,6 +36,10 @@ final class ClusterPorts implements AutoCloseable {
   private final ClusterOptions options;
   private final ClusterTrust trust;
   private final List<HostPort> seeds;
+
+  /// Started even if the port cannot be bound yet, because a later thread has a low priority.
+  private final EventLoops peerLoops = ClusterServer.newPeerLoops();
+
   private final PortBinder.Port<ClusterServer> peers;
   private final SwimMembership membership;
   private volatile Optional<PortBinder.Port<ClusterServer>> control = Optional.empty();
@@ -59,7 +64,9 @@ final class ClusterPorts implements AutoCloseable {
     var services = new ArrayList<>(peerServices);
     services.add(receiver.definition());
     peers =
-        options.binder().bind(options.peerPort(), at -> ClusterServer.peer(at, trust, services));
+        options
+            .binder()
+            .bind(options.peerPort(), at -> ClusterServer.peer(at, trust, services, peerLoops));
     membership = SwimMembership.start(settings, trust, receiver, channels, clock);
   }
 
@@ -161,5 +168,6 @@ final class ClusterPorts implements AutoCloseable {
   @Override
   public void close() {
     peers.release().ifPresent(ClusterServer::close);
+    peerLoops.closeAndWait();
   }
 }

@@ -4,6 +4,7 @@ import io.grpc.BindableService;
 import io.swarmdns.cluster.status.RelayMetrics;
 import io.swarmdns.peer.identity.ClusterTrust;
 import io.swarmdns.routing.pheromone.LoopUtilization;
+import io.swarmdns.routing.relay.ClientQuery;
 import io.swarmdns.routing.relay.LocalCopies;
 import io.swarmdns.routing.relay.PeerPheromone;
 import io.swarmdns.routing.relay.PeerRoutes;
@@ -117,8 +118,20 @@ public final class RelayEndpoints implements Relay, AutoCloseable {
 
   @Override
   public void relay(int group, DeferredQuery exchange) {
+    var client = exchange.client();
     var query =
-        RelayedQueryResponder.query(exchange.query(), exchange.client(), region, exchange.view());
+        new ClientQuery(
+            exchange.query(),
+            client.high(),
+            client.low(),
+            client.port(),
+            RelayedQueryResponder.transport(client),
+            exchange.isProven(),
+            region,
+            client.localHigh(),
+            client.localLow(),
+            exchange.view(),
+            client.options());
     outbound.relay(group, query, exchange);
   }
 

@@ -123,7 +123,19 @@ public final class RelayedQueryResponder implements RelayedQueryHandler, AutoClo
   /// @return the response, or empty if none should be sent
   public synchronized Optional<byte[]> answer(
       byte[] message, ClientAddress client, Optional<DomainName> key) {
-    var query = query(message, client, client.region(), Optional.empty());
+    var query =
+        new ClientQuery(
+            message,
+            client.high(),
+            client.low(),
+            client.port(),
+            transport(client),
+            client.transport() != Transport.UDP,
+            client.region(),
+            client.localHigh(),
+            client.localLow(),
+            Optional.empty(),
+            client.options());
     var outcomes =
         answer(List.of(query), access.andThen(batch -> key.ifPresent(batch::signedWith)));
     return outcomes.getFirst() instanceof Outcome.Answer(byte[] answer, _)
@@ -131,25 +143,12 @@ public final class RelayedQueryResponder implements RelayedQueryHandler, AutoClo
         : Optional.empty();
   }
 
-  static ClientQuery query(
-      byte[] message, ClientAddress client, String region, Optional<String> view) {
-    var transport =
-        switch (client.transport()) {
-          case UDP -> ClientQuery.Transport.UDP;
-          case TCP -> ClientQuery.Transport.TCP;
-          case TLS -> ClientQuery.Transport.TLS;
-        };
-    return new ClientQuery(
-        message,
-        client.high(),
-        client.low(),
-        client.port(),
-        transport,
-        region,
-        client.localHigh(),
-        client.localLow(),
-        view,
-        client.options());
+  static ClientQuery.Transport transport(ClientAddress client) {
+    return switch (client.transport()) {
+      case UDP -> ClientQuery.Transport.UDP;
+      case TCP -> ClientQuery.Transport.TCP;
+      case TLS -> ClientQuery.Transport.TLS;
+    };
   }
 
   private BatchBuffer bufferFor(ClientQuery query) {

@@ -10,8 +10,9 @@ import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.proto.Role;
 import java.util.function.Supplier;
 
-/// Rejects queries that a witness relays. A witness answers no queries, and anyone with its
-/// certificate could otherwise claim a client's address and read that client's private zones.
+/// Rejects the relay calls of a witness, including those for name lists. A witness answers no
+/// queries, and anyone with its certificate could otherwise claim a client's address and read that
+/// client's private zones.
 public record WitnessRelayFilter(Supplier<Settings> settings) implements ServerInterceptor {
   @Override
   public <Q, R> ServerCall.Listener<Q> interceptCall(

@@ -23,9 +23,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /// Provides channels to the holders of a placement group in the router's order, for callers that
-/// try them in turn.
+/// try them in turn. Holders that lag behind another one come after the others.
 ///
 /// A call waits until its holder has replied to a scout. If a later holder replies first, the call
 /// fails without having been sent. A holder that was only paused could otherwise apply a change
@@ -37,37 +38,37 @@ public record HolderChannels(
   /// The time after which the later holders get scouts too.
   private static final Duration HEAD_START = Duration.ofMillis(200);
 
-  /// An unconfirmed holder may have older data, so it must not replace a current one that pauses
-  /// briefly.
-  private static final Duration HEAD_START_OVER_UNCONFIRMED = Duration.ofMillis(1_500);
+  /// A lagging or unconfirmed holder may have older data, so it must not replace a current one that
+  /// pauses briefly.
+  private static final Duration HEAD_START_OVER_OUTDATED = Duration.ofMillis(1_500);
 
   /// If no holder replies within this time, the call is sent anyway.
   private static final long PROBE_MAX_MILLIS = 2_000;
 
   /// Returns channels to the peer ports of the holders that have caught up.
   public List<Channel> peerPorts(int group) {
-    return open(current(group), Set.of());
+    return open(current(group), lagging(group));
   }
 
   /// Returns channels to the control ports of the holders that have caught up.
   public List<Channel> controlPorts(int group) {
     var holders = current(group);
     holders.replaceAll((_, address) -> controlPort(address));
-    return open(holders, Set.of());
+    return open(holders, lagging(group));
   }
 
   /// Like [#peerPorts], but includes holders that no leader has confirmed, because they also answer
   /// their own clients.
   public List<Channel> forDnsRequest(int group) {
     var holders = current(group);
-    var unconfirmed = new HashSet<String>();
+    var outdated = new HashSet<>(lagging(group));
     for (var route : routes.ranking()) {
       if (route.groups().contains(group) && !holders.containsKey(route.name())) {
         holders.put(route.name(), route.address());
-        unconfirmed.add(route.name());
+        outdated.add(route.name());
       }
     }
-    return open(holders, unconfirmed);
+    return open(holders, outdated);
   }
 
   /// A node's control port is one below its peer port.
@@ -81,7 +82,9 @@ public record HolderChannels(
     var alive = new TreeMap<String, Member>();
     members.get().forEach(member -> alive.put(member.name(), member));
     var holders = new LinkedHashMap<String, HostPort>();
-    for (var route : routes.ranking()) {
+    var ranking = new ArrayList<>(routes.ranking());
+    ranking.sort(Comparator.comparing(route -> route.lagging().contains(group)));
+    for (var route : ranking) {
       var member = alive.get(route.name());
       if (member == null && route.current().contains(group)) {
         holders.put(route.name(), route.address());
@@ -96,11 +99,18 @@ public record HolderChannels(
     return holders;
   }
 
+  private Set<String> lagging(int group) {
+    return routes.ranking().stream()
+        .filter(route -> route.lagging().contains(group))
+        .map(PeerRoute::name)
+        .collect(Collectors.toSet());
+  }
+
   private List<String> linked() {
     return routes.ranking().stream().map(PeerRoute::name).toList();
   }
 
-  private List<Channel> open(Map<String, HostPort> holders, Set<String> unconfirmed) {
+  private List<Channel> open(Map<String, HostPort> holders, Set<String> outdated) {
     var later = new ArrayList<>(holders.keySet());
     later.retainAll(linked());
     var opened = new ArrayList<Channel>();
@@ -111,22 +121,20 @@ public record HolderChannels(
       opened.add(
           alternatives.isEmpty()
               ? channel
-              : GatedCall.onChannel(channel, () -> gate(name, alternatives, unconfirmed)));
+              : GatedCall.onChannel(channel, () -> gate(name, alternatives, outdated)));
     });
     return opened;
   }
 
   private CompletableFuture<Status> gate(
-      String holder, List<String> alternatives, Set<String> unconfirmed) {
+      String holder, List<String> alternatives, Set<String> outdated) {
     var gate = new CompletableFuture<Status>();
     var _ = routes.probe(holder).thenRun(() -> gate.complete(Status.OK));
     var silent = Status.UNAVAILABLE.withDescription(holder + " does not respond");
-    boolean isCurrentAndLinked = !unconfirmed.contains(holder) && linked().contains(holder);
+    boolean isCurrentAndLinked = !outdated.contains(holder) && linked().contains(holder);
     for (var other : alternatives) {
       var delay =
-          isCurrentAndLinked && unconfirmed.contains(other)
-              ? HEAD_START_OVER_UNCONFIRMED
-              : HEAD_START;
+          isCurrentAndLinked && outdated.contains(other) ? HEAD_START_OVER_OUTDATED : HEAD_START;
       CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
           .execute(() -> {
             if (!gate.isDone()) {

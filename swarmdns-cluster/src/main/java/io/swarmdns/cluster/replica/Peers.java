@@ -42,6 +42,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -359,25 +360,25 @@ public final class Peers {
     if (node.getRole() == Role.WITNESS) {
       return new RelayPeer(node.getName(), address, cores, Set.of());
     }
-    var unconfirmed =
-        node.getGroupsList().stream()
-            .filter(part -> !part.getReady())
-            .map(GroupPart::getGroup)
-            .collect(Collectors.toSet());
-    return new RelayPeer(node.getName(), address, cores, groups(node), unconfirmed);
+    var unconfirmed = groupsWhere(node, part -> !part.getReady());
+    var leaderless = groupsWhere(node, part -> part.getQuorum().getLeaderless());
+    return new RelayPeer(node.getName(), address, cores, groups(node), unconfirmed, leaderless);
+  }
+
+  private static Set<Integer> groupsWhere(NodeMetadata node, Predicate<GroupPart> condition) {
+    return node.getGroupsList().stream()
+        .filter(condition)
+        .map(GroupPart::getGroup)
+        .collect(Collectors.toSet());
   }
 
   /// Returns the groups that a node reports as served. This node's settings are not used, because
   /// they may be outdated or in the middle of a replay.
   private static Set<Integer> groups(NodeMetadata node) {
-    var groups = new TreeSet<Integer>();
+    var groups = new TreeSet<>(groupsWhere(node, GroupPart::getReady));
     if (GossipGroups.serves(node, 0)) {
       groups.add(0);
     }
-    node.getGroupsList().stream()
-        .filter(GroupPart::getReady)
-        .map(GroupPart::getGroup)
-        .forEach(groups::add);
     return groups;
   }
 

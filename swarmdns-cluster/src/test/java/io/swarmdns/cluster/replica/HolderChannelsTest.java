@@ -37,6 +37,7 @@ class HolderChannelsTest {
   private final Map<String, Integer> replyMillis = new HashMap<>();
   private final List<String> called = new CopyOnWriteArrayList<>();
   private List<Member> alive = List.of(current("far"), current("near"));
+  private String lagging = "";
   private final HolderChannels holders =
       new HolderChannels(() -> alive, (name, _) -> new RecordingChannel(name), new DelayedRoutes());
 
@@ -46,7 +47,11 @@ class HolderChannelsTest {
       return Stream.of("unconfirmed", "near", "far")
           .map(name ->
               new PeerRoute(
-                  name, ADDRESS, Set.of(1), name.equals("unconfirmed") ? Set.of() : Set.of(1)))
+                  name,
+                  ADDRESS,
+                  Set.of(1),
+                  name.equals("unconfirmed") ? Set.of() : Set.of(1),
+                  name.equals(lagging) ? Set.of(1) : Set.of()))
           .toList();
     }
 
@@ -132,6 +137,21 @@ class HolderChannelsTest {
   void aShortPauseDoesNotLeadToAnUnconfirmedHolder() {
     replyMillis.putAll(Map.of("near", 400, "unconfirmed", 0));
     assertEquals(List.of("near"), recipientsOfOneRequest());
+  }
+
+  @Test
+  void aLaggingHolderComesLast() {
+    lagging = "near";
+    for (var channels : List.of(holders.peerPorts(1), holders.controlPorts(1))) {
+      assertEquals(List.of("far", "near"), channels.stream().map(Channel::authority).toList());
+    }
+  }
+
+  @Test
+  void aShortPauseDoesNotLeadToALaggingHolder() {
+    lagging = "near";
+    replyMillis.putAll(Map.of("far", 400, "near", 0));
+    assertEquals(List.of("far"), recipientsOfOneRequest());
   }
 
   @Test

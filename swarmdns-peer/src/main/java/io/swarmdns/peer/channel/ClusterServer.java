@@ -14,6 +14,11 @@ import java.util.concurrent.TimeUnit;
 /// Serves the cluster's gRPC services on one port with mutual TLS. Services identify the client
 /// through [Caller]. Thread-safe.
 public final class ClusterServer implements AutoCloseable {
+  /// The name prefix of the threads from [#newPeerLoops].
+  public static final String PEER_LOOP_NAME = "peer-port";
+
+  private static final int PEER_LOOPS_MAX = 4;
+
   private final AuthenticatedServer server;
   private final ChannelCounters counters;
 
@@ -32,7 +37,7 @@ public final class ClusterServer implements AutoCloseable {
       InetSocketAddress bind, ClusterTrust trust, List<ServerServiceDefinition> services)
       throws IOException {
     return start(
-        bind,
+        NettyServerBuilder.forAddress(bind),
         trust,
         ChannelTls.controlServer(trust),
         ServerLimits.STREAMS_PER_CONNECTION_MAX,
@@ -48,8 +53,33 @@ public final class ClusterServer implements AutoCloseable {
   public static ClusterServer peer(
       InetSocketAddress bind, ClusterTrust trust, List<ServerServiceDefinition> services)
       throws IOException {
+    return peer(NettyServerBuilder.forAddress(bind), trust, services);
+  }
+
+  /// Like [#peer(InetSocketAddress, ClusterTrust, List)], but does not use gRPC's default threads.
+  ///
+  /// @param loops from [#newPeerLoops]; the caller closes them after the server
+  public static ClusterServer peer(
+      InetSocketAddress bind,
+      ClusterTrust trust,
+      List<ServerServiceDefinition> services,
+      EventLoops loops)
+      throws IOException {
+    return peer(loops.configure(NettyServerBuilder.forAddress(bind)), trust, services);
+  }
+
+  /// Starts threads for the peer port. They answer the relayed queries, and so need the priority of
+  /// the DNS event loops. For other calls they only move bytes, at the pace of slower threads.
+  public static EventLoops newPeerLoops() {
+    int cores = Runtime.getRuntime().availableProcessors();
+    return new EventLoops(PEER_LOOP_NAME, Math.min(cores, PEER_LOOPS_MAX));
+  }
+
+  private static ClusterServer peer(
+      NettyServerBuilder builder, ClusterTrust trust, List<ServerServiceDefinition> services)
+      throws IOException {
     return start(
-        bind,
+        builder,
         trust,
         ChannelTls.peerServer(trust.keyManager(), trust.trustNodes()),
         ServerLimits.STREAMS_PER_PEER_CONNECTION_MAX,
@@ -58,7 +88,7 @@ public final class ClusterServer implements AutoCloseable {
   }
 
   private static ClusterServer start(
-      InetSocketAddress bind,
+      NettyServerBuilder builder,
       ClusterTrust trust,
       SslContext tls,
       int streamsMax,
@@ -67,13 +97,12 @@ public final class ClusterServer implements AutoCloseable {
       throws IOException {
     var counters = new ChannelCounters();
     var recovery = new RecoveryInterceptor(trust);
-    var builder =
-        NettyServerBuilder.forAddress(bind)
-            .sslContext(tls)
-            .maxConcurrentCallsPerConnection(streamsMax)
-            .intercept(openServices.isEmpty() ? recovery : recovery.optional())
-            .keepAliveTime(ServerLimits.KEEPALIVE.toMillis(), TimeUnit.MILLISECONDS)
-            .keepAliveTimeout(ServerLimits.KEEPALIVE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    builder
+        .sslContext(tls)
+        .maxConcurrentCallsPerConnection(streamsMax)
+        .intercept(openServices.isEmpty() ? recovery : recovery.optional())
+        .keepAliveTime(ServerLimits.KEEPALIVE.toMillis(), TimeUnit.MILLISECONDS)
+        .keepAliveTimeout(ServerLimits.KEEPALIVE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     return new ClusterServer(
         AuthenticatedServer.start(
             builder, trust, new Caller.Anonymous(), openServices, services, counters),

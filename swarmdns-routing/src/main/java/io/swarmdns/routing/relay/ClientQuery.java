@@ -10,6 +10,7 @@ import java.util.Optional;
 ///   to `::ffff:a.b.c.d` (RFC 4291 §2.5.5.2)
 /// @param clientLow the last eight bytes of the client's IPv6 address
 /// @param clientPort 0 to 65,535
+/// @param isProven whether the transport or a valid cookie rules out a spoofed address
 /// @param region the region of the node that received the query, or empty to use the region of the
 ///   node that answers
 /// @param localHigh the first eight bytes of the address that received the query
@@ -22,6 +23,7 @@ public record ClientQuery(
     long clientLow,
     int clientPort,
     Transport transport,
+    boolean isProven,
     String region,
     long localHigh,
     long localLow,
@@ -51,7 +53,7 @@ public record ClientQuery(
     }
   }
 
-  /// Creates a query without a region, a local address or a view.
+  /// Creates a query without a cookie, a region, a local address or a view.
   public ClientQuery(
       byte[] message, long clientHigh, long clientLow, int clientPort, Transport transport) {
     this(
@@ -60,6 +62,7 @@ public record ClientQuery(
         clientLow,
         clientPort,
         transport,
+        transport != Transport.UDP,
         "",
         0,
         0,

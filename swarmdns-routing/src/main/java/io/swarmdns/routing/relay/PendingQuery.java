@@ -46,6 +46,7 @@ final class PendingQuery {
   private SeenEdits.@Nullable Seen seen;
   private @Nullable Reply fallback;
   private @Nullable BitSet behind;
+  private boolean hasMetOverload;
   private boolean ended;
 
   /// @param pendingBytes the shared count of the memory used by all pending queries, including this
@@ -122,6 +123,16 @@ final class PendingQuery {
     outstanding--;
   }
 
+  /// Records that a peer has rejected the query as overloaded, or that its link was full.
+  void markOverload() {
+    hasMetOverload = true;
+  }
+
+  /// Returns whether a retry over TCP would serve the client better than any other failure.
+  boolean shouldBeShed() {
+    return hasMetOverload && !query.isProven() && !hasLocalAnswer();
+  }
+
   /// Returns whether the query is still pending but has no outstanding attempt.
   boolean isAbandoned() {
     return outstanding == 0 && !ended;
@@ -188,6 +199,10 @@ final class PendingQuery {
       byte[] message = answer.getMessage().toByteArray();
       end(to -> to.answered(message, answer.getAccount()));
     }
+  }
+
+  void shed() {
+    end(RelayReply::shed);
   }
 
   void failed() {

@@ -151,7 +151,10 @@ public final class QueryRelay implements PeerRoutes, AutoCloseable {
   /// peer reports that on its link.
   public void peers(Collection<RelayPeer> peers) {
     var copy = peers.stream().limit(PeerChannels.CHANNELS_MAX).toList();
-    run(() -> dispatcher.peers(closed ? List.of() : copy));
+    run(() -> {
+      dispatcher.peers(closed ? List.of() : copy);
+      ranking = dispatcher.peerTable().ranking();
+    });
   }
 
   /// Relays a query to a peer that holds the placement group. Never blocks.
@@ -164,7 +167,11 @@ public final class QueryRelay implements PeerRoutes, AutoCloseable {
       pendingBytes.addAndGet(-bytes);
       counters.refused().increment();
       counters.failed().increment();
-      reply.failed();
+      if (query.isProven() || reply.hasLocalAnswer()) {
+        reply.failed();
+      } else {
+        reply.shed();
+      }
       return;
     }
     long now = nanoClock.getAsLong();

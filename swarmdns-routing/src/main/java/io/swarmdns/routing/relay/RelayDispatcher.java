@@ -145,8 +145,7 @@ final class RelayDispatcher {
     int slot =
         router.choose(query.untried(peerTable.candidates(query.group())), query.lastSlot(), now);
     if (slot == PheromoneRouter.NO_PEER) {
-      // The last rank: holders that gossip does not report as current, for example for lack of a
-      // leader.
+      // The last rank: holders that lag behind another one, or that no leader has confirmed.
       slot = router.choose(query.untried(peerTable.holders(query.group())), query.lastSlot(), now);
     }
     if (slot == PheromoneRouter.NO_PEER) {
@@ -163,14 +162,17 @@ final class RelayDispatcher {
     var connection = peerTable.connectionTo(slot);
     if (!connection.hasCapacity()) {
       peerTable.countFailure(slot, RelayFailure.OVERLOAD, now);
-      peerFailed(query, now);
+      peerFailed(query, RelayFailure.OVERLOAD, now);
     } else if (connection.add(query)) {
       send(slot, now);
     }
   }
 
   /// Handles an attempt that failed because the peer is faulty or overloaded.
-  private void peerFailed(PendingQuery query, long now) {
+  private void peerFailed(PendingQuery query, RelayFailure failure, long now) {
+    if (failure == RelayFailure.OVERLOAD) {
+      query.markOverload();
+    }
     query.attemptFailed();
     retryWithinBudget(query, now);
     failIfAbandoned(query);
@@ -207,7 +209,10 @@ final class RelayDispatcher {
 
   private void fail(PendingQuery query) {
     var older = query.fallback();
-    if (older != null) {
+    if (query.shouldBeShed()) {
+      counters.failed().increment();
+      query.shed();
+    } else if (older != null) {
       deliver(query, older);
     } else {
       counters.failed().increment();
@@ -377,7 +382,7 @@ final class RelayDispatcher {
       if (failure == null) {
         handleReply(from, queries.get(i), answer, message, now);
       } else {
-        peerFailed(queries.get(i), now);
+        peerFailed(queries.get(i), failure, now);
       }
     }
     if (overloaded) {
@@ -451,6 +456,10 @@ final class RelayDispatcher {
     } else if (newer != PheromoneRouter.NO_PEER) {
       query.keepFallback(reply);
       retryForNewer(query, newer, now);
+    } else if (peerTable.isLagging(from, query.group())) {
+      query.keepFallback(reply); // A current holder may only be slow.
+      query.attemptFailed();
+      failIfAbandoned(query);
     } else {
       deliver(query, reply);
     }

@@ -1,13 +1,14 @@
 package io.swarmdns.routing.relay;
 
 import io.swarmdns.proto.LoadReport;
+import io.swarmdns.proto.RelayedQuery;
 import io.swarmdns.routing.pheromone.LoadMeter;
 import io.swarmdns.routing.pheromone.LoopUtilization;
 
 /// Limits the CPU time that this node spends on queries relayed by other nodes. Queries beyond a
-/// configured share of one core are rejected. Rejections also cost CPU time, and have a separate
-/// budget so that they cannot starve the answering of queries. When that budget is exhausted,
-/// reading from the streams pauses. Thread-safe.
+/// configured share of one core are rejected, first those from unproven addresses. Rejections also
+/// cost CPU time, and have a separate budget so that they cannot starve the answering of queries.
+/// When that budget is exhausted, reading from the streams pauses. Thread-safe.
 final class RelayLoadLimiter {
   /// The estimated CPU cost of a message in gRPC, TLS and the kernel. This cost is not measured at
   /// run time. The value lies between the cost of a message that wakes a thread (20 µs) and the
@@ -20,6 +21,24 @@ final class RelayLoadLimiter {
   /// The maximum time charged for one query. Any longer time is assumed to be spent waiting for a
   /// CPU.
   private static final long WORK_MAX_NANOS = 100_000;
+
+  /// The work in excess of the share at which queries from unproven addresses are rejected.
+  private static final long UNPROVEN_DEBT_MAX_NANOS = 10_000_000;
+
+  /// The same for all queries. A flood from unproven addresses stays far below this limit, so the
+  /// other queries take their time from that flood.
+  private static final long DEBT_MAX_NANOS = 50_000_000;
+
+  /// The queries that this node has time for.
+  enum Admission {
+    ALL,
+    PROVEN,
+    NONE;
+
+    boolean includes(RelayedQuery query) {
+      return this == ALL || (this == PROVEN && RelayMessages.isProven(query));
+    }
+  }
 
   private final LoadMeter meter = new LoadMeter();
   private final LoopUtilization direct;
@@ -34,17 +53,21 @@ final class RelayLoadLimiter {
     rejectBudget = new CpuBudget(share, nowNanos);
   }
 
-  /// Returns whether a batch of queries may be answered. If so, the caller must then call
-  /// [#answered].
-  synchronized boolean tryAdmit(int queries, long nowNanos) {
-    if (queries == 0 || answerBudget.delayNanos(nowNanos) > 0) {
-      rejectBudget.spend(MESSAGE_NANOS + queries * QUERY_NANOS, nowNanos);
-      return false;
+  synchronized Admission admission(long nowNanos) {
+    double debtNanos = answerBudget.debtNanos(nowNanos);
+    if (debtNanos <= UNPROVEN_DEBT_MAX_NANOS) {
+      return Admission.ALL;
     }
-    for (int i = 0; i < queries; i++) {
+    return debtNanos <= DEBT_MAX_NANOS ? Admission.PROVEN : Admission.NONE;
+  }
+
+  /// Records the arrival of a message. If any query is admitted, the caller must then call
+  /// [#answered].
+  synchronized void arrived(int admitted, int rejected, long nowNanos) {
+    rejectBudget.spend((admitted == 0 ? MESSAGE_NANOS : 0) + rejected * QUERY_NANOS, nowNanos);
+    for (int i = 0; i < admitted; i++) {
       meter.arrived();
     }
-    return true;
   }
 
   /// Charges the cost of an answered batch.

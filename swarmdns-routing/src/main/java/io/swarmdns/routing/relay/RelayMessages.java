@@ -26,6 +26,7 @@ final class RelayMessages {
         .setClientHigh(query.clientHigh())
         .setClientLow(query.clientLow())
         .setClientPort(query.clientPort())
+        .setHasValidCookie(query.isProven() && query.transport() == ClientQuery.Transport.UDP)
         .setRegion(query.region())
         .setLocalHigh(query.localHigh())
         .setLocalLow(query.localLow())
@@ -59,10 +60,14 @@ final class RelayMessages {
     return Optional.empty();
   }
 
-  /// @param message a message that has passed [#violation]
-  static List<ClientQuery> queries(RelayedQueries message) {
-    var queries = new ArrayList<ClientQuery>(message.getQueriesCount());
-    for (var query : message.getQueriesList()) {
+  static boolean isProven(RelayedQuery query) {
+    return query.getWay() != RelayedQuery.Way.UDP || query.getHasValidCookie();
+  }
+
+  /// @param relayed queries of a message that has passed [#violation]
+  static List<ClientQuery> queries(List<RelayedQuery> relayed) {
+    var queries = new ArrayList<ClientQuery>(relayed.size());
+    for (var query : relayed) {
       queries.add(
           new ClientQuery(
               query.getMessage().toByteArray(),
@@ -70,6 +75,7 @@ final class RelayMessages {
               query.getClientLow(),
               query.getClientPort(),
               transportOf(query),
+              isProven(query),
               query.getRegion(),
               query.getLocalHigh(),
               query.getLocalLow(),

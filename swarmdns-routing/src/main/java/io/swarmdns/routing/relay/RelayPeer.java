@@ -13,14 +13,21 @@ import java.util.Set;
 ///   reports its groups over the relay link
 /// @param unconfirmed the further groups that the node has opened, but in which it has not caught
 ///   up with a leader
+/// @param leaderless the groups in which the node has had no leader for several seconds
 public record RelayPeer(
-    String name, HostPort address, int cores, Set<Integer> groups, Set<Integer> unconfirmed) {
+    String name,
+    HostPort address,
+    int cores,
+    Set<Integer> groups,
+    Set<Integer> unconfirmed,
+    Set<Integer> leaderless) {
   public RelayPeer {
     groups = Set.copyOf(groups);
     unconfirmed = Set.copyOf(unconfirmed);
+    leaderless = Set.copyOf(leaderless);
   }
 
   public RelayPeer(String name, HostPort address, int cores, Set<Integer> groups) {
-    this(name, address, cores, groups, Set.of());
+    this(name, address, cores, groups, Set.of(), Set.of());
   }
 }

@@ -6,7 +6,9 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The state of one relay peer, which persists across successive links. Confined to the relay
@@ -34,6 +36,7 @@ final class RelayPeerState {
 
   private static final double NANOS_PER_MICRO = 1_000;
 
+  private final PeerProgress progress;
   private RelayPeer peer;
   private @Nullable RelayConnection connection;
   private int slot = PheromoneRouter.NO_PEER;
@@ -54,12 +57,17 @@ final class RelayPeerState {
   /// Creates the state of a new peer. Its first link may be opened immediately.
   RelayPeerState(RelayPeer peer, long nowNanos) {
     this.peer = peer;
+    progress = new PeerProgress(nowNanos);
     reconnectNanos = nowNanos;
     lastSignNanos = nowNanos;
   }
 
   RelayPeer peer() {
     return peer;
+  }
+
+  PeerProgress progress() {
+    return progress;
   }
 
   void update(RelayPeer changed, long nowNanos) {
@@ -96,14 +104,16 @@ final class RelayPeerState {
     return peer.groups().contains(group) || peer.unconfirmed().contains(group);
   }
 
-  PeerRoute route() {
+  /// @param isLagging tests a placement group
+  PeerRoute route(Predicate<Integer> isLagging) {
     var loaded = new HashSet<>(peer.groups());
     for (int group : peer.unconfirmed()) {
       if (edits.getOrDefault(group, SeenEdits.NONE) != SeenEdits.NONE) {
         loaded.add(group);
       }
     }
-    return new PeerRoute(peer.name(), peer.address(), loaded, peer.groups());
+    var lagging = peer.groups().stream().filter(isLagging).collect(Collectors.toSet());
+    return new PeerRoute(peer.name(), peer.address(), loaded, peer.groups(), lagging);
   }
 
   /// Returns whether the peer may have a copy of the group, even an outdated one.

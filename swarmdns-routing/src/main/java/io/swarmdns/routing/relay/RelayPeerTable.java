@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -61,9 +62,19 @@ final class RelayPeerTable {
     return byName.values();
   }
 
-  /// Returns the slots of the peers that serve a placement group.
+  /// Returns the slots of the peers that serve a placement group, except the lagging ones.
   int[] candidates(int group) {
     return candidates.getOrDefault(group, NONE);
+  }
+
+  /// Returns whether a linked peer serves a placement group, but another peer is more current.
+  boolean isLagging(RelayPeerState peerState, int group) {
+    for (int slot : candidates(group)) {
+      if (slot == peerState.slot()) {
+        return false;
+      }
+    }
+    return peerState.groups().contains(group);
   }
 
   /// Returns whether a peer that serves a placement group is waiting for its link to be
@@ -101,7 +112,10 @@ final class RelayPeerTable {
   }
 
   List<PeerRoute> ranking() {
-    return router.ranking(clock.getAsLong()).stream().map(slot -> at(slot).route()).toList();
+    return router.ranking(clock.getAsLong()).stream()
+        .map(this::at)
+        .map(peerState -> peerState.route(group -> isLagging(peerState, group)))
+        .toList();
   }
 
   /// Runs an action at the peer's next reply, if its link is established.
@@ -152,20 +166,52 @@ final class RelayPeerTable {
   }
 
   private void indexByGroup() {
-    var slots = new HashMap<Integer, List<Integer>>();
+    var holders = new HashMap<Integer, List<RelayPeerState>>();
     for (var peerState : byName.values()) {
       if (peerState.slot() != PheromoneRouter.NO_PEER) {
         for (int group : peerState.groups()) {
-          slots.computeIfAbsent(group, _ -> new ArrayList<>()).add(peerState.slot());
+          holders.computeIfAbsent(group, _ -> new ArrayList<>()).add(peerState);
         }
       }
     }
-    candidates =
-        slots.entrySet().stream()
-            .collect(
-                Collectors.toMap(
-                    Map.Entry::getKey,
-                    entry -> entry.getValue().stream().mapToInt(slot -> slot).toArray()));
+    var slots = new HashMap<Integer, int[]>();
+    holders.forEach((group, all) -> slots.put(group, mostCurrent(group, all)));
+    candidates = slots;
+  }
+
+  /// A leader counts for more than a log index, because the log that a recovery has replaced can
+  /// have the higher index.
+  private static int[] mostCurrent(int group, List<RelayPeerState> holders) {
+    var withLeader = prefer(holders, each -> !each.peer().leaderless().contains(group));
+    var withEdits = prefer(withLeader, each -> !each.progress().lacksEdit(group));
+    return withEdits.stream().mapToInt(RelayPeerState::slot).toArray();
+  }
+
+  /// Returns the holders that meet a condition, or all holders if none does.
+  private static List<RelayPeerState> prefer(
+      List<RelayPeerState> holders, Predicate<RelayPeerState> condition) {
+    var preferred = holders.stream().filter(condition).toList();
+    return preferred.isEmpty() ? holders : preferred;
+  }
+
+  /// Records the last edit of each group in a peer's reply.
+  private void reported(RelayPeerState peerState, Map<Integer, Long> edits) {
+    long now = clock.getAsLong();
+    boolean hasOtherGroups = peerState.reported(edits);
+    boolean hasOtherLag =
+        peerState.progress().reported(edits, group -> settledEdit(group, now), now);
+    if (hasOtherGroups || hasOtherLag) {
+      indexByGroup();
+    }
+  }
+
+  /// Returns the newest edit of a group that a linked peer had five seconds ago.
+  private long settledEdit(int group, long nowNanos) {
+    return byName.values().stream()
+        .filter(each -> each.slot() != PheromoneRouter.NO_PEER)
+        .mapToLong(each -> each.progress().settledEdit(group, nowNanos))
+        .max()
+        .orElse(SeenEdits.NONE);
   }
 
   /// Closes unresponsive links, and opens links to disconnected peers after their backoff.
@@ -195,8 +241,8 @@ final class RelayPeerTable {
         greeted(peerState);
         return;
       }
-      if (answers.getEditsCount() > 0 && peerState.reported(answers.getEditsMap())) {
-        indexByGroup();
+      if (answers.getEditsCount() > 0) {
+        reported(peerState, answers.getEditsMap());
       }
       if (peerState.slot() == PheromoneRouter.NO_PEER) {
         join(peerState);

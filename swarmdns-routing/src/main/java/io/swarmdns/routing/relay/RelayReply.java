@@ -17,6 +17,12 @@ public interface RelayReply {
   /// Called when no peer has answered in time, or the query could not be relayed.
   void failed();
 
+  /// Called when overloaded peers have rejected a query from an unproven address, and this node has
+  /// no copy of the zone. The client should be made to retry over TCP.
+  default void shed() {
+    failed();
+  }
+
   /// Returns whether this node answers the query from its own copy of the zone when [#failed] is
   /// called. If true, the relay also calls [#failed] when the local copy is newer than the peers'
   /// answers.

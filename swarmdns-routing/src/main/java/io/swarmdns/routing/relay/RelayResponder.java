@@ -5,14 +5,15 @@ import io.swarmdns.peer.identity.TokenBucket;
 import io.swarmdns.proto.RelayedAnswer;
 import io.swarmdns.proto.RelayedAnswers;
 import io.swarmdns.proto.RelayedQueries;
+import io.swarmdns.proto.RelayedQuery;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Builds the reply to each message of relayed queries. Rejects the queries as overloaded if
-/// relayed queries have exhausted their CPU share on this node. Thread-safe.
+/// Builds the reply to each message of relayed queries. Rejects queries as overloaded if relayed
+/// queries have exhausted their CPU share on this node. Thread-safe.
 final class RelayResponder {
   private static final Logger LOG = LoggerFactory.getLogger(RelayResponder.class);
   private static final double FAULTS_LOGGED_PER_SECOND = 1 / 60.0;
@@ -51,7 +52,6 @@ final class RelayResponder {
   /// @param message a message that has passed [RelayMessages#violation]
   RelayedAnswers.Builder answer(RelayedQueries message) {
     long arrived = clock.getAsLong();
-    int count = message.getQueriesCount();
     boolean behind = !local.isCurrent();
     var before = local.appliedEdits();
     // A starting node learns from the reply to its first scout which groups this node holds.
@@ -60,34 +60,42 @@ final class RelayResponder {
             .setNumber(message.getNumber())
             .setBehind(behind)
             .putAllEdits(before);
-    if (load.tryAdmit(count, arrived)) {
-      if (behind && !message.getUnderstandsBehind()) {
-        counters.notHere().add(count);
-        answers.addAllAnswers(Collections.nCopies(count, NOT_HERE));
-      } else {
-        answers.addAllAnswers(answerAll(message));
-      }
-      local
-          .visibleEdits()
-          .forEach((group, edit) -> {
-            if (!edit.equals(before.get(group))) {
-              answers.putNewerEdits(group, edit);
-            }
-          });
-      long now = clock.getAsLong();
-      long workedNanos = load.answered(count, now - arrived, now);
-      return answers.setLoad(load.report(workedNanos, now));
+    var admission = load.admission(arrived);
+    var admitted = message.getQueriesList().stream().filter(admission::includes).toList();
+    int rejected = message.getQueriesCount() - admitted.size();
+    load.arrived(admitted.size(), rejected, arrived);
+    counters.overloaded().add(rejected);
+    if (admitted.isEmpty()) {
+      return answers
+          .addAllAnswers(Collections.nCopies(rejected, OVERLOADED))
+          .setLoad(load.report(0, arrived));
     }
-    counters.overloaded().add(count);
-    return answers
-        .addAllAnswers(Collections.nCopies(count, OVERLOADED))
-        .setLoad(load.report(0, arrived));
+    boolean mayAnswer = !behind || message.getUnderstandsBehind();
+    var results = (mayAnswer ? answerAll(admitted) : notHere(admitted.size())).iterator();
+    for (var query : message.getQueriesList()) {
+      answers.addAnswers(admission.includes(query) ? results.next() : OVERLOADED);
+    }
+    local
+        .visibleEdits()
+        .forEach((group, edit) -> {
+          if (!edit.equals(before.get(group))) {
+            answers.putNewerEdits(group, edit);
+          }
+        });
+    long now = clock.getAsLong();
+    long workedNanos = load.answered(admitted.size(), now - arrived, now);
+    return answers.setLoad(load.report(workedNanos, now));
   }
 
-  private List<RelayedAnswer> answerAll(RelayedQueries message) {
-    int count = message.getQueriesCount();
+  private List<RelayedAnswer> notHere(int count) {
+    counters.notHere().add(count);
+    return Collections.nCopies(count, NOT_HERE);
+  }
+
+  private List<RelayedAnswer> answerAll(List<RelayedQuery> queries) {
+    int count = queries.size();
     try {
-      var outcomes = handler.answer(RelayMessages.queries(message));
+      var outcomes = handler.answer(RelayMessages.queries(queries));
       if (outcomes.size() == count) {
         return outcomes.stream().map(this::toMessage).toList();
       }

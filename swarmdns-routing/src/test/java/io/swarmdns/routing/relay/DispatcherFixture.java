@@ -22,6 +22,7 @@ final class DispatcherFixture {
   final FakeCopies local = new FakeCopies();
   final SeenEdits seen = new SeenEdits(local, this::now);
   final RelayDispatcher dispatcher;
+  ClientQuery.Transport transport = ClientQuery.Transport.UDP;
 
   /// Creates a dispatcher without peers.
   ///
@@ -60,7 +61,7 @@ final class DispatcherFixture {
 
   void enqueue(int id, RelayReply reply) {
     byte[] message = {(byte) (id >> 8), (byte) id, 1, 2, 3};
-    var query = new ClientQuery(message, 0, 0, 53, ClientQuery.Transport.UDP);
+    var query = new ClientQuery(message, 0, 0, 53, transport);
     pendingBytes.addAndGet(PendingQuery.bytesOf(query));
     dispatcher.relay(
         new PendingQuery(

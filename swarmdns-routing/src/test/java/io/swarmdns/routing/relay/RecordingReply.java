@@ -23,6 +23,11 @@ final class RecordingReply implements RelayReply {
     all.add("failed");
   }
 
+  @Override
+  public void shed() {
+    all.add("shed");
+  }
+
   List<String> all() {
     return List.copyOf(all);
   }

@@ -58,6 +58,18 @@ class RelayDispatcherTest {
   }
 
   @Test
+  void overloadShedsOnlyQueriesFromUnprovenAddresses() {
+    fixture.peers(List.of("a"));
+    var unproven = fixture.relay();
+    links.to("a").answer(Outcome.OVERLOADED);
+    assertEquals(List.of("shed"), unproven.all());
+    fixture.transport = ClientQuery.Transport.TCP;
+    var proven = fixture.relay();
+    links.to("a").answer(Outcome.OVERLOADED);
+    assertEquals(List.of("failed"), proven.all());
+  }
+
+  @Test
   void queriesAreBatchedUntilAMessageIsFull() {
     fixture.peers(List.of("a"));
     var all = new ArrayList<RecordingReply>();
@@ -125,7 +137,7 @@ class RelayDispatcherTest {
         List.of(
             DispatcherFixture.peer("a"),
             DispatcherFixture.peer("b"),
-            new RelayPeer("c", address, 4, Set.of(), Set.of(DispatcherFixture.GROUP))));
+            new RelayPeer("c", address, 4, Set.of(), Set.of(DispatcherFixture.GROUP), Set.of())));
     links.to("c").join();
     links.to("b").reportDraining(true);
     for (var name : List.of("a", "b", "c")) {
@@ -463,7 +475,7 @@ class RelayDispatcherTest {
       assertEquals(List.of("answered"), outcomes.all());
     }
     links.to("b").ready = false;
-    assertEquals(List.of("failed"), fixture.relay().all());
+    assertEquals(List.of("shed"), fixture.relay().all());
   }
 
   @Test

@@ -127,6 +127,44 @@ class RelayResponderTest {
   }
 
   @Test
+  void aFloodFromUnprovenAddressesLeavesTimeForCookiesAndTcp() {
+    var mixed =
+        message(1).toBuilder()
+            .addQueries(query(40).setHasValidCookie(true))
+            .addQueries(query(40))
+            .addQueries(query(40).setWay(RelayedQuery.Way.TCP))
+            .build();
+    var answered = RelayedAnswer.Outcome.NONE_DUE;
+    var rejected = RelayedAnswer.Outcome.OVERLOADED;
+    for (int i = 0; i < 100; i++) {
+      now += MS;
+      while (send(QUERIES) == answered) {
+        now += 20_000;
+      }
+      assertEquals(
+          List.of(rejected, answered, rejected, answered),
+          responder.answer(mixed).getAnswersList().stream()
+              .map(RelayedAnswer::getOutcome)
+              .toList());
+    }
+  }
+
+  @Test
+  void provenQueriesAreLimitedToTheCpuShareToo() {
+    var overTcp = message(0).toBuilder().addQueries(query(40).setWay(RelayedQuery.Way.TCP)).build();
+    workNanos = 100_000;
+    long start = now;
+    long worked = 0;
+    while (now < start + 4_000 * MS) {
+      long before = now;
+      responder.answer(overTcp);
+      worked += now - before;
+      now += 20_000;
+    }
+    assertTrue(worked < SHARE * (now - start));
+  }
+
+  @Test
   void rejectionsAreBoundedByDelayingReads() {
     long start = now;
     long declined = 0;
@@ -209,13 +247,13 @@ class RelayResponderTest {
             3,
             65_535,
             ClientQuery.Transport.TLS,
+            true,
             "fra",
             -4,
             5,
             Optional.of("office"),
             Optional.empty());
-    var message = RelayedQueries.newBuilder().addQueries(RelayMessages.of(query)).build();
-    var arrived = RelayMessages.queries(message).getFirst();
+    var arrived = RelayMessages.queries(List.of(RelayMessages.of(query))).getFirst();
     assertEquals("fra", arrived.region());
     assertEquals(Optional.of("office"), arrived.view());
     assertEquals(List.of(-4L, 5L), List.of(arrived.localHigh(), arrived.localLow()));

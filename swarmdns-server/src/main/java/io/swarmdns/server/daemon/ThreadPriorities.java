@@ -1,5 +1,6 @@
 package io.swarmdns.server.daemon;
 
+import io.swarmdns.peer.channel.ClusterServer;
 import io.swarmdns.routing.relay.QueryRelay;
 import io.swarmdns.system.ThreadNice;
 import io.swarmdns.transport.Frontends;
@@ -36,10 +37,16 @@ final class ThreadPriorities {
   /// slow until their code is compiled.
   private static final int COMPILER_NICE = 4;
 
-  /// The name prefixes of threads that keep their priority: the event loops, the query relay
-  /// thread, and the JVM threads that pause all others for safepoints and garbage collection.
+  /// The name prefixes of threads that keep their priority: the event loops, the threads at both
+  /// ends of the query relay, and the JVM threads that pause all others for safepoints and garbage
+  /// collection.
   private static final List<String> HIGH_PRIORITY_THREADS =
-      List.of(Frontends.LOOP_NAME, QueryRelay.THREAD_NAME, "VM ", "GC Thread");
+      List.of(
+          Frontends.LOOP_NAME,
+          QueryRelay.THREAD_NAME,
+          ClusterServer.PEER_LOOP_NAME,
+          "VM ",
+          "GC Thread");
 
   private static final List<String> COMPILER_THREADS = List.of("C1 ", "C2 ");
 

@@ -3,6 +3,7 @@ package io.swarmdns.server.daemon;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.swarmdns.peer.channel.ClusterServer;
 import io.swarmdns.testkit.thread.CurrentThread;
 import io.swarmdns.transport.Frontends;
 import java.io.IOException;
@@ -31,6 +32,15 @@ class ThreadPrioritiesTest {
       assertEquals(before, on(loop, CurrentThread::nice));
       assertEquals(before + 10, on(other, CurrentThread::nice));
       assertEquals(before + 10, on(other, ThreadPrioritiesTest::niceOfAChild));
+    }
+  }
+
+  @Test
+  void theThreadsThatAnswerRelayedQueriesKeepTheirPriority() throws Exception {
+    try (var loops = ClusterServer.newPeerLoops()) {
+      ExecutorService loop = loops.next();
+      int before = on(loop, CurrentThread::nice);
+      assertEquals(before, on(loop, () -> lowerCurrentThread(before)));
     }
   }
 

@@ -15,9 +15,10 @@ import java.util.function.Consumer;
 /// A query that the engine cannot answer immediately, such as a relayed query or a zone transfer.
 /// This object is also used to send the response to the client later.
 ///
-/// The handler must complete the query with one of four methods: [#answered] for a single response,
-/// [#done] after sending several messages with [#send], [#unanswered] or [#failed]. These four
-/// methods do not block and can be called from any thread. Only the first call has an effect.
+/// The handler must complete the query with one of these methods: [#answered] for a single
+/// response, [#done] after sending several messages with [#send], [#unanswered], [#shed] or
+/// [#failed]. These methods do not block and can be called from any thread. Only the first call has
+/// an effect.
 public final class DeferredQuery implements RelayReply {
   private final QueryDispatcher dispatcher;
   private final ReturnPath returnPath;
@@ -28,6 +29,7 @@ public final class DeferredQuery implements RelayReply {
   private final long relayAccount;
   private final long nameKey;
   private final boolean hasLocalAnswer;
+  private final boolean isProven;
   private final Consumer<ResponseClass> counter;
 
   /// The permit to send one message. It is released when the connection can accept the next
@@ -51,6 +53,7 @@ public final class DeferredQuery implements RelayReply {
     this.dispatcher = dispatcher;
     this.returnPath = returnPath;
     hasLocalAnswer = batch.hasLocalAnswer(slot);
+    isProven = batch.isProven(slot);
     query = new byte[batch.queryLength(slot)];
     Memory.copyToArray(batch.queryAddress(slot), query, 0, query.length);
     client =
@@ -81,6 +84,11 @@ public final class DeferredQuery implements RelayReply {
   /// Returns the view of an unsigned query, or empty if this node's views may be outdated.
   public Optional<String> view() {
     return hasCurrentView ? Optional.of(view) : Optional.empty();
+  }
+
+  /// Returns whether the transport or a cookie proves the source address of a relayed query.
+  public boolean isProven() {
+    return isProven;
   }
 
   @Override
@@ -146,6 +154,12 @@ public final class DeferredQuery implements RelayReply {
   @Override
   public void failed() {
     end(() -> dispatcher.failed(this));
+  }
+
+  /// Completes the query with a truncated response, subject to this node's rate limits.
+  @Override
+  public void shed() {
+    end(() -> dispatcher.shed(this));
   }
 
   private void end(Runnable last) {

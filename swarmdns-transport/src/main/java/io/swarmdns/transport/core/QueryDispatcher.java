@@ -151,7 +151,7 @@ public final class QueryDispatcher {
   }
 
   /// Writes a message, which is flushed at the end of the current run of tasks. This method and the
-  /// following four must run on the event loop, through [#execute].
+  /// following ones must run on the event loop, through [#execute].
   void write(DeferredQuery exchange, byte[] message) {
     loop.tap().answeredLater(protocol, exchange.client(), message);
     var to = exchange.returnPath();
@@ -186,7 +186,21 @@ public final class QueryDispatcher {
   }
 
   void failed(DeferredQuery exchange) {
-    byte[] answer = answerLocally(exchange);
+    var batch = resume(exchange);
+    batch.giveBack();
+    answerLocally(exchange, batch);
+  }
+
+  void shed(DeferredQuery exchange) {
+    var batch = resume(exchange);
+    batch.giveBackShed();
+    answerLocally(exchange, batch);
+  }
+
+  /// Sends the local engine's response to a query that no other node has answered.
+  private void answerLocally(DeferredQuery exchange, Batch batch) {
+    loop.answer(batch);
+    byte[] answer = responseIn(batch);
     if (answer.length > 0) {
       write(exchange, answer);
     }
@@ -198,14 +212,6 @@ public final class QueryDispatcher {
     loop.relayed(-1);
     exchange.returnPath().onEnd(exchange);
     unflushed.add(exchange.returnPath());
-  }
-
-  /// Returns the local engine's response to a query that no other node has answered.
-  private byte[] answerLocally(DeferredQuery exchange) {
-    var batch = resume(exchange);
-    batch.giveBack();
-    loop.answer(batch);
-    return responseIn(batch);
   }
 
   private Batch resume(DeferredQuery exchange) {

@@ -46,6 +46,7 @@ public final class Batch {
   private final Transport transport;
   private final int[] relayedTo;
   private final boolean[] hasLocalAnswer;
+  private final boolean[] isProven;
   private final long[] relayAccount;
   private final long[] nameKey;
   private final AnswerKind[] accountKind;
@@ -60,6 +61,7 @@ public final class Batch {
   private boolean prefersLocalAnswers;
   private int roomForUnproven;
   private boolean returned;
+  private boolean isShed;
   private String region = "";
   private @Nullable String givenView;
   private @Nullable DomainName key;
@@ -82,6 +84,7 @@ public final class Batch {
     Arrays.fill(view, ZoneId.DEFAULT_VIEW);
     relayedTo = new int[capacity];
     hasLocalAnswer = new boolean[capacity];
+    isProven = new boolean[capacity];
     relayAccount = new long[capacity];
     nameKey = new long[capacity];
     accountKind = new AnswerKind[capacity];
@@ -112,6 +115,7 @@ public final class Batch {
     permitted = false;
     prefersLocalAnswers = false;
     returned = false;
+    isShed = false;
     isCountedBySender = false;
     region = "";
     givenView = null;
@@ -293,6 +297,18 @@ public final class Batch {
     returned = true;
   }
 
+  /// Like [#giveBack], for UDP queries from unproven addresses that an overloaded node has
+  /// rejected. They get a truncated response instead of SERVFAIL.
+  @Internal
+  public void giveBackShed() {
+    returned = true;
+    isShed = true;
+  }
+
+  boolean isShed() {
+    return isShed;
+  }
+
   boolean isOffering() {
     return offering;
   }
@@ -321,15 +337,17 @@ public final class Batch {
     return true;
   }
 
-  /// Marks a query for relaying to a placement group. Returns false if the source address is
-  /// unverified and no relay capacity is left.
-  boolean relay(int slot, int group, boolean proven) {
-    if (!proven && !tryReserveRelay()) {
-      return false;
-    }
-    relayedTo[slot] = group;
+  /// Marks a query for relaying to its placement group.
+  void relay(int slot, QueryState pending) {
+    relayedTo[slot] = pending.relayGroup;
+    isProven[slot] = pending.verified;
     relayed++;
-    return true;
+  }
+
+  /// Returns whether the transport or a cookie proves the source address of a relayed query.
+  @Internal
+  public boolean isProven(int slot) {
+    return isProven[slot];
   }
 
   /// Adds a query and returns its slot.

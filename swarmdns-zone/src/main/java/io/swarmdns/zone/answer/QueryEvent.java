@@ -17,7 +17,8 @@ public enum QueryEvent {
   /// The query was marked for relaying to another node instead of being answered locally.
   RELAYED,
   /// The query needed relaying, but too many queries from unverified source addresses were already
-  /// being relayed. The client got an empty response that makes it retry over TCP.
+  /// being relayed, or the holder was overloaded. The client got an empty response that makes it
+  /// retry over TCP.
   SENT_TO_TCP,
   /// The query was dropped because this node is still starting and no other node answered.
   DROPPED_STARTING,

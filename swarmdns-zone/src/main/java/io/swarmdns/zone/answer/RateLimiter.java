@@ -89,8 +89,11 @@ final class RateLimiter {
   Action charge(Batch batch, int slot, QueryState pending, RateLimiting limiting, long nowMillis) {
     long high = batch.clientHigh(slot);
     long low = batch.clientLow(slot);
-    // A query that finds no relay capacity has already taken a token from the RelayLimiter.
-    int rate = pending.awaitsRelay() ? 0 : pending.account.rate(limiting.limits());
+    // A query that finds no relay capacity has already taken a token from the RelayLimiter. Without
+    // a prediction, its account covers unrelated names, and so must not limit the truncated
+    // response.
+    boolean isUnpredicted = pending.awaitsRelay() && !pending.account.isPredicted();
+    int rate = isUnpredicted ? 0 : pending.account.rate(limiting.limits());
     boolean isWithinAccount =
         rate == 0
             || limiting.table().take(pending.accountHash, rate, nowMillis)

@@ -1,20 +1,24 @@
 package io.swarmdns.zone.answer;
 
+import io.swarmdns.zone.limit.FloodedZones;
+import io.swarmdns.zone.limit.NameList;
 import io.swarmdns.zone.limit.RateLimiting;
 import io.swarmdns.zone.limit.RatePolicy;
 import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.message.Query;
 import io.swarmdns.zone.message.Query.Verdict;
-import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.store.ServedZones;
 import org.jspecify.annotations.Nullable;
 
 /// Applies the rate limits to relayed queries. Does not allocate per query. Confined to one thread.
 ///
 /// Only the holder can classify a response, so the response is charged when it returns, to the same
 /// account as a local one. To keep a flood away from the holder, each query also takes a token
-/// before it is relayed, and gets the token back if its response is within the limits. Names that
-/// are known to exist have their own tokens, so a flood of random names does not affect them. The
-/// other names of a zone share their tokens.
+/// before it is relayed, and gets the token back if its response is within the limits.
+///
+/// At first, only questions that have had a positive answer have their own tokens, and all others
+/// share the tokens of their zone. Once these run out, the zone's [NameList] is fetched. From then
+/// on, each query takes its token from the account that the list predicts.
 final class RelayLimiter {
   /// The relayed queries per second of one account whose responses may turn out to be above the
   /// limits.
@@ -29,26 +33,45 @@ final class RelayLimiter {
 
   private final RateLimiter limiter;
   private final ResponseWriter writer;
+  private final FloodedZones floods;
   private final QueryState returned;
 
-  RelayLimiter(RateLimiter limiter, ResponseWriter writer, NameHash hasher) {
+  RelayLimiter(RateLimiter limiter, ResponseWriter writer, ServedZones served) {
     this.limiter = limiter;
     this.writer = writer;
-    returned = new QueryState(new Query(hasher));
+    floods = served.floodedZones();
+    returned = new QueryState(new Query(served.hasher()));
   }
 
   /// Selects the account of a query that is about to be relayed.
-  static void selectAccount(
-      Batch batch, int slot, QueryState pending, @Nullable RateLimiting limiting) {
-    var name = pending.query.name();
-    boolean isKnown = false;
-    if (limiting != null) {
-      long key = nameKey(batch.view(slot), pending, limiting);
-      batch.nameKey(slot, key);
-      isKnown = limiting.table().knownNames().contains(key);
+  void selectAccount(Batch batch, int slot, QueryState pending, @Nullable RateLimiting limiting) {
+    pending.account.of(AnswerKind.ELSEWHERE, pending.query.name().hash(pending.apexLabel));
+    if (limiting == null) {
+      return;
     }
-    pending.account.of(
-        AnswerKind.ELSEWHERE, isKnown ? questionHash(pending.query) : name.hash(pending.apexLabel));
+    long key = nameKey(batch.view(slot), pending, limiting);
+    batch.nameKey(slot, key);
+    if (limiting.table().knownNames().contains(key)) {
+      pending.account.predict(AnswerKind.POSITIVE, questionHash(pending.query));
+      return;
+    }
+    var names = pending.found == null ? null : floods.names(pending.found.id());
+    if (names != null) {
+      predictAccount(pending, names);
+    }
+  }
+
+  /// Selects the account in the same way as [ZoneAnswer#commonLabel].
+  private static void predictAccount(QueryState pending, NameList names) {
+    var name = pending.query.name();
+    int encloser = names.closestEncloser(name, pending.apexLabel);
+    var account = pending.account;
+    switch (names.predict(name, encloser, pending.query.type())) {
+      case POSITIVE -> account.predict(AnswerKind.POSITIVE, name.hash(encloser));
+      case REFERRAL -> account.predict(AnswerKind.REFERRAL, name.hash(encloser));
+      case NODATA -> account.predict(AnswerKind.NODATA, name.hash(pending.apexLabel));
+      case NXDOMAIN -> account.predict(AnswerKind.NXDOMAIN, name.hash(pending.apexLabel));
+    }
   }
 
   /// Includes the zone, or the limits would reveal the names of a private zone to the clients of
@@ -67,15 +90,18 @@ final class RelayLimiter {
 
   /// Takes the token for relaying a query from an unverified address, and returns whether the query
   /// may be relayed.
-  static boolean admit(
-      Batch batch, int slot, QueryState pending, RateLimiting limiting, long nowMillis) {
+  boolean admit(Batch batch, int slot, QueryState pending, RateLimiting limiting, long nowMillis) {
     var table = limiting.table();
     long account = table.hash(pending.accountHash, RELAY_TOKENS);
     batch.relayAccount(slot, account);
-    return table.take(
-            account, WASTED_PER_SECOND, nowMillis - Math.floorMod(nowMillis, REFILL_MILLIS))
-        || limiting.limits().isExempt(batch.clientHigh(slot), batch.clientLow(slot))
-        || table.policy().mode() == RatePolicy.Mode.COUNT_ONLY;
+    boolean isAdmitted =
+        table.take(account, WASTED_PER_SECOND, nowMillis - Math.floorMod(nowMillis, REFILL_MILLIS))
+            || limiting.limits().isExempt(batch.clientHigh(slot), batch.clientLow(slot))
+            || table.policy().mode() == RatePolicy.Mode.COUNT_ONLY;
+    if (!isAdmitted && pending.found != null) {
+      floods.report(pending.found.id());
+    }
+    return isAdmitted;
   }
 
   /// Returns the token of a query that has not wasted the work of a holder.

@@ -105,7 +105,7 @@ public final class Responder implements AutoCloseable {
     this.finder = new ZoneFinder(served);
     this.zoneAnswer = new ZoneAnswer(served.hasher(), out, steered, finder, traffic);
     this.writer = new ResponseWriter(out, counters);
-    this.relayLimiter = new RelayLimiter(limiter, writer, served.hasher());
+    this.relayLimiter = new RelayLimiter(limiter, writer, served);
     for (int i = 0; i < WINDOW; i++) {
       window[i] = new QueryState(new Query(served.hasher()));
     }
@@ -382,12 +382,13 @@ public final class Responder implements AutoCloseable {
       Batch batch, int slot, QueryState pending, ResponderSettings settings) {
     var limiting = pending.isLimited() ? settings.limiting() : null;
     RateLimiter.Action action;
-    if (pending.awaitsRelay()
+    boolean wantsRelay = pending.awaitsRelay() && !batch.isShed();
+    if (wantsRelay
         && limiting != null
-        && !RelayLimiter.admit(batch, slot, pending, limiting, nowMillis)) {
+        && !relayLimiter.admit(batch, slot, pending, limiting, nowMillis)) {
       action = limiter.slipOrDrop(limiting.limits().slip());
-    } else if (pending.awaitsRelay()
-        && batch.relay(slot, pending.relayGroup, pending.verified || pending.mayRelay)) {
+    } else if (wantsRelay && (pending.verified || pending.mayRelay || batch.tryReserveRelay())) {
+      batch.relay(slot, pending);
       counters.happened(QueryEvent.RELAYED);
       batch.answerLength(slot, 0);
       return;
@@ -416,7 +417,7 @@ public final class Responder implements AutoCloseable {
     if (pending.truncated) {
       counters.happened(pending.awaitsRelay() ? QueryEvent.SENT_TO_TCP : QueryEvent.TRUNCATED);
     }
-    if (batch.isReturned()) {
+    if (batch.isReturned() && !batch.isShed()) {
       RelayLimiter.refund(batch.relayAccount(slot), limiting);
     } else if (batch.isCountedBySender()) {
       batch.account(slot, pending.account.kind(), pending.skippedLabels);
@@ -442,7 +443,7 @@ public final class Responder implements AutoCloseable {
       batch.markLocalAnswer(slot);
     }
     if (pending.relayGroup != QueryState.LOCAL && !isTransfer(query.type())) {
-      RelayLimiter.selectAccount(batch, slot, pending, rules.settings().limiting());
+      relayLimiter.selectAccount(batch, slot, pending, rules.settings().limiting());
       return finishRemote(batch, answer, pending, limit);
     }
     var zone = pending.zone;
@@ -520,7 +521,7 @@ public final class Responder implements AutoCloseable {
   /// starting node drops the query instead of sending SERVFAIL, because the zone might be loaded
   /// soon.
   private int finishRemote(Batch batch, long answer, QueryState pending, int limit) {
-    if (batch.isOffering()) {
+    if (batch.isOffering() || batch.isShed()) {
       pending.rcode = Rcode.NOERROR;
       return writer.finishTruncated(answer, pending, 0, limit);
     }

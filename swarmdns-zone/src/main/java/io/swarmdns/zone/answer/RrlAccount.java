@@ -9,13 +9,29 @@ import io.swarmdns.zone.limit.RateLimits;
 /// the account of a query that is relayed. Reusable and not thread-safe.
 final class RrlAccount {
   private AnswerKind kind = AnswerKind.ERROR;
+
+  /// Differs from [#kind] only after [#predict].
+  private AnswerKind chargedKind = AnswerKind.ERROR;
+
   private long nameHash;
 
   /// @param hash the hash of the name that all responses in the account have in common, or 0 for
   ///   none
   void of(AnswerKind answerKind, long hash) {
     kind = answerKind;
+    chargedKind = answerKind;
     nameHash = hash;
+  }
+
+  /// Selects the account that the response of another node will probably have.
+  void predict(AnswerKind expected, long hash) {
+    kind = AnswerKind.ELSEWHERE;
+    chargedKind = expected;
+    nameHash = hash;
+  }
+
+  boolean isPredicted() {
+    return chargedKind != kind;
   }
 
   AnswerKind kind() {
@@ -23,12 +39,12 @@ final class RrlAccount {
   }
 
   long hash() {
-    return nameHash + classOf(kind);
+    return nameHash + classOf(chargedKind);
   }
 
   /// Returns the limit for this account, in responses per second per client network.
   int rate(RateLimits limits) {
-    return switch (kind) {
+    return switch (chargedKind) {
       case POSITIVE, ALIAS, WILDCARD, SERVER -> limits.positive();
       case REFERRAL -> limits.referral();
       case NODATA -> limits.nodata();

@@ -1,5 +1,7 @@
 package io.swarmdns.zone.store;
 
+import io.swarmdns.system.Internal;
+import io.swarmdns.zone.limit.FloodedZones;
 import io.swarmdns.zone.memory.Epochs;
 import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.DomainName;
@@ -41,6 +43,7 @@ public final class ServedZones {
 
   private final ZoneStore first;
   private final Steering steering;
+  private final FloodedZones floodedZones = new FloodedZones();
 
   // Lock order: this map first, then a store, then this object.
   private final Map<Integer, ZoneStore> stores = new HashMap<>();
@@ -94,6 +97,11 @@ public final class ServedZones {
 
   public Steering steering() {
     return steering;
+  }
+
+  @Internal
+  public FloodedZones floodedZones() {
+    return floodedZones;
   }
 
   /// Returns whether a local zone has a steering rule that needs a geolocation database. Scans all

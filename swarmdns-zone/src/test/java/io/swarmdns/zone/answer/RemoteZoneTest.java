@@ -267,6 +267,7 @@ final class RemoteZoneTest {
       assertEquals(slot < 2 ? 4 : Batch.NOT_RELAYED, batch.relayedTo(slot));
       assertEquals(slot < 2, answers.get(slot).isEmpty());
     }
+    assertFalse(batch.isProven(0));
     var told = ResponderFixture.parse(answers.getLast().orElseThrow());
     assertEquals(Rcode.NOERROR, told.getRcode());
     assertTrue(told.getHeader().getFlag(Flags.TC));
@@ -285,10 +286,12 @@ final class RemoteZoneTest {
     fixture.send(udp, List.of(first, withCookie(known)));
     assertEquals(Batch.NOT_RELAYED, udp.relayedTo(0));
     assertEquals(4, udp.relayedTo(1));
+    assertTrue(udp.isProven(1));
     var tcp = new Batch(Transport.TCP, 1);
     tcp.offer(0);
     fixture.send(tcp, List.of(first));
     assertEquals(4, tcp.relayedTo(0));
+    assertTrue(tcp.isProven(0));
   }
 
   private static byte[] withCookie(CookieOption cookie) {
