@@ -40,6 +40,12 @@ public record NodeLauncher(List<String> command) {
     return new NodeLauncher(all);
   }
 
+  /// Returns a launcher for nodes that apply the default rate limits to IPv4 loopback clients.
+  public NodeLauncher withRateLimits() {
+    return wrappedIn(
+        List.of("env", "SWARMDNS_RATE_LIMIT_ENABLED=true", "SWARMDNS_RATE_LIMIT_EXEMPT=::1"));
+  }
+
   List<String> with(List<String> arguments) {
     var all = new ArrayList<>(command);
     all.addAll(arguments);

@@ -12,7 +12,8 @@ import picocli.CommandLine.TypeConversionException;
 ///
 /// A large zone contains hosts and delegations. Each host (`h0`, `h1`, …) has an A record, and in
 /// the smallest test zone also AAAA, MX and TXT records. Each delegation (`d0`, `d1`, …) has two NS
-/// records; for some delegations, one name server is below the zone cut and has glue.
+/// records; for some delegations, one name server is below the zone cut and has glue. Each wildcard
+/// (`*.w0`, `*.w1`, …) has an A record.
 ///
 /// A small zone has five records: SOA, NS, the name server's address, `h0` and `d0`.
 ///
@@ -22,15 +23,21 @@ import picocli.CommandLine.TypeConversionException;
 /// @param recordsPerHost 1, or 4 to add AAAA, MX and TXT records
 /// @param delegations the number of delegations per zone
 /// @param delegationsPerGlue one in this many delegations has glue
+/// @param wildcards the number of wildcards in a large zone
 public record BenchZone(
     String name,
     int zones,
     int hosts,
     int recordsPerHost,
     int delegations,
-    int delegationsPerGlue) {
+    int delegationsPerGlue,
+    int wildcards) {
   /// One zone of 135,000 records, modelled on a hosting provider's data.
   public static final BenchZone HOSTER = new BenchZone("135k", 1, 22_500, 4, 15_000, 1);
+
+  /// The records of [#HOSTER], and 5,000 wildcards.
+  public static final BenchZone WITH_WILDCARDS =
+      new BenchZone("140k", 1, 22_500, 4, 15_000, 1, 5_000);
 
   /// One zone of 2,100,000 records with 1,000,000 delegations, modelled on a top-level domain.
   public static final BenchZone TOP_LEVEL = new BenchZone("2100k", 1, 50_000, 1, 1_000_000, 20);
@@ -50,6 +57,17 @@ public record BenchZone(
   private static final List<BenchZone> ALL =
       List.of(HOSTER, TOP_LEVEL, LARGE_TOP_LEVEL, MANY_SMALL);
 
+  /// Describes test data without wildcards.
+  public BenchZone(
+      String name,
+      int zones,
+      int hosts,
+      int recordsPerHost,
+      int delegations,
+      int delegationsPerGlue) {
+    this(name, zones, hosts, recordsPerHost, delegations, delegationsPerGlue, 0);
+  }
+
   public static BenchZone named(String name) {
     return ALL.stream()
         .filter(zone -> zone.name.equals(name))
@@ -65,7 +83,7 @@ public record BenchZone(
   /// Returns the number of records in the zone. Valid only for test data with a single zone.
   public int records() {
     int glue = (delegations + delegationsPerGlue - 1) / delegationsPerGlue;
-    return 5 + hosts * recordsPerHost + 2 * delegations + glue;
+    return 5 + hosts * recordsPerHost + 2 * delegations + glue + wildcards;
   }
 
   /// Returns the origin of the first or only zone.
@@ -144,6 +162,9 @@ public record BenchZone(
       if (glue) {
         out.write("ns1.d" + i + " A " + address(i) + "\n");
       }
+    }
+    for (int i = 0; i < wildcards; i++) {
+      out.write("*.w" + i + " A " + address(i) + "\n");
     }
   }
 

@@ -8,6 +8,7 @@ import io.swarmdns.bench.load.BenchZone;
 import io.swarmdns.bench.load.CookieMode;
 import io.swarmdns.bench.load.QueryMix;
 import io.swarmdns.bench.load.SigningMode;
+import io.swarmdns.bench.query.LegitimateQuery.Kind;
 import io.swarmdns.bench.servers.BenchServer;
 import io.swarmdns.system.pki.TrustStore;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -35,9 +37,17 @@ import picocli.CommandLine.Option;
     description =
         "Measures how many legitimate queries are answered during floods,"
             + " compared with NSD and Knot DNS 3.4 or later.",
-    footer = "%nExample:%n  scripts/bench flood --quick")
+    footer = {
+      "%nThe case relayed-new queries only names that were never queried before. It has",
+      "one result each for existing names, wildcards, referrals and missing types.",
+      "%nExample:%n  scripts/bench flood --quick"
+    })
 public final class FloodBench extends ClusterBenchCommand {
-  private static final BenchZone ZONE = BenchZone.HOSTER;
+  private static final int LEGITIMATE_PER_SECOND = 100;
+
+  /// The rate of each kind of query in [Flood#RELAYED_NEW]. The queries for missing types share one
+  /// account, which NSD and SwarmDNS limit to 200 responses per second.
+  private static final int EACH_KIND_PER_SECOND = 50;
 
   private static final int HANDSHAKE_CLIENTS = 64;
 
@@ -47,10 +57,13 @@ public final class FloodBench extends ClusterBenchCommand {
     /// Signed answers, most of which need NSEC3 proofs.
     NSEC3(QueryMix.SIGNED),
     /// Random names, at a SwarmDNS node that must relay all queries. The other servers hold the
-    /// zone.
+    /// zone. The legitimate names are first queried during the flood, in the warm-up.
     RELAYED(QueryMix.NXDOMAIN),
     /// Like [#RELAYED], but each legitimate name has been queried once before the flood.
     RELAYED_KNOWN(QueryMix.NXDOMAIN),
+    /// Like [#RELAYED], but with every kind of legitimate query. No name, wildcard or delegation is
+    /// queried twice, even in the warm-up.
+    RELAYED_NEW(QueryMix.NXDOMAIN),
     /// A reflection attack that uses many existing names.
     SPOOFED(QueryMix.POSITIVE),
     /// TLS handshakes that the clients abandon after the server's signature.
@@ -60,6 +73,35 @@ public final class FloodBench extends ClusterBenchCommand {
 
     Flood(QueryMix mix) {
       this.mix = mix;
+    }
+
+    boolean isRelayed() {
+      return this == RELAYED || this == RELAYED_KNOWN || this == RELAYED_NEW;
+    }
+
+    BenchZone zone() {
+      return this == RELAYED_NEW ? BenchZone.WITH_WILDCARDS : BenchZone.HOSTER;
+    }
+
+    List<Kind> kinds() {
+      return this == RELAYED_NEW ? List.of(Kind.values()) : List.of(Kind.NAME);
+    }
+
+    String caseName(Kind kind) {
+      return this == RELAYED_NEW ? this + "-" + kind : toString();
+    }
+
+    List<LegitimateQuery> measuredQueries(int seconds) {
+      return LegitimateQuery.sequence(zone(), kinds(), 0, seconds * eachKindPerSecond());
+    }
+
+    List<LegitimateQuery> warmUpQueries(int warmUpSeconds, int measuredSeconds) {
+      int first = this == RELAYED_NEW ? measuredSeconds * eachKindPerSecond() : 0;
+      return LegitimateQuery.sequence(zone(), kinds(), first, warmUpSeconds * eachKindPerSecond());
+    }
+
+    private int eachKindPerSecond() {
+      return this == RELAYED_NEW ? EACH_KIND_PER_SECOND : LEGITIMATE_PER_SECOND;
     }
 
     @Override
@@ -95,32 +137,39 @@ public final class FloodBench extends ClusterBenchCommand {
     IdleMachineCheck.warnIfBusy();
     bench.printVersions(BenchServer.DEFAULTS);
     for (var flood : floods) {
-      var result = new StringBuilder("RESULT flood case=" + flood);
-      for (var kind : BenchServer.DEFAULTS) {
-        double good =
-            (flood == Flood.RELAYED || flood == Flood.RELAYED_KNOWN) && kind == BenchServer.OURS
+      var outcomes = new EnumMap<BenchServer, LegitimateClient.Outcome>(BenchServer.class);
+      for (var server : BenchServer.DEFAULTS) {
+        outcomes.put(
+            server,
+            flood.isRelayed() && server == BenchServer.OURS
                 ? measureRelaying(flood)
-                : measureServer(kind, flood);
-        result.append(" %s_good_percent=%.1f".formatted(kind.label(), good));
+                : measureServer(server, flood));
       }
-      System.out.println(result);
+      for (var kind : flood.kinds()) {
+        var result = new StringBuilder("RESULT flood case=" + flood.caseName(kind));
+        outcomes.forEach((server, outcome) ->
+            result.append(
+                " %s_good_percent=%.1f".formatted(server.label(), outcome.goodPercent(kind))));
+        System.out.println(result);
+      }
     }
     return 0;
   }
 
-  private double measureServer(BenchServer kind, Flood flood) throws Exception {
+  private LegitimateClient.Outcome measureServer(BenchServer kind, Flood flood) throws Exception {
+    var zone = flood.zone();
     var home = bench.freshHome(kind);
     var configuration =
         kind.configure(
-            ZONE,
-            ZONE.file(bench.home().data(), flood.mix.signing()),
+            zone,
+            zone.file(bench.home().data(), flood.mix.signing()),
             CookieMode.IGNORED,
             bench.home().templates().resolve("flood"),
             home,
             bench.port(kind));
     StreamBench.makeCertificate(home);
     try (var server =
-        bench.start(kind, ZONE, configuration, "env", "SWARMDNS_LISTEN_SEGMENTATION=false")) {
+        bench.start(kind, zone, configuration, "env", "SWARMDNS_LISTEN_SEGMENTATION=false")) {
       server.pinToFirstCore();
       var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port());
       return flood == Flood.HANDSHAKES
@@ -129,19 +178,14 @@ public final class FloodBench extends ClusterBenchCommand {
     }
   }
 
-  private double measureRelaying(Flood flood) throws Exception {
+  private LegitimateClient.Outcome measureRelaying(Flood flood) throws Exception {
+    var zone = flood.zone();
     var limited =
-        program()
-            .wrappedIn(
-                List.of(
-                    "env",
-                    "SWARMDNS_RATE_LIMIT_ENABLED=true",
-                    "SWARMDNS_RATE_LIMIT_EXEMPT=::1",
-                    "SWARMDNS_LISTEN_SEGMENTATION=false"));
+        program().withRateLimits().wrappedIn(List.of("env", "SWARMDNS_LISTEN_SEGMENTATION=false"));
     try (var cluster = BenchCluster.create(limited, homes(bench.freshDirectory("flood"), 2))) {
       var admin = cluster.node(0).admin();
       PlacedZones.spread(admin, 1, 1);
-      admin.importZone(ZONE.origin(), ZONE.file(bench.home().data(), SigningMode.UNSIGNED));
+      admin.importZone(zone.origin(), zone.file(bench.home().data(), SigningMode.UNSIGNED));
       var holder = admin.groups().getLast().getNodes(0).getNode();
       var relaying = cluster.node(cluster.node(0).name().equals(holder) ? 1 : 0);
       cluster.awaitIdle();
@@ -161,17 +205,19 @@ public final class FloodBench extends ClusterBenchCommand {
         : warmUpSeconds;
   }
 
-  private double measure(LegitimateClient client) throws InterruptedException {
-    var _ = client.goodPercent(warmUpSeconds(client.server()));
-    return client.goodPercent(seconds());
+  private LegitimateClient.Outcome measure(LegitimateClient client, Flood flood)
+      throws InterruptedException {
+    int warmUp = warmUpSeconds(client.server());
+    var _ = client.send(flood.warmUpQueries(warmUp, seconds()), warmUp);
+    return client.send(flood.measuredQueries(seconds()), seconds());
   }
 
-  private double floodQueries(InetSocketAddress server, Flood flood) throws Exception {
-    var queries = flood.mix.file(ZONE, bench.home().data());
-    var client =
-        new LegitimateClient(InetAddress.getLoopbackAddress(), server, ZONE, Optional.empty());
+  private LegitimateClient.Outcome floodQueries(InetSocketAddress server, Flood flood)
+      throws Exception {
+    var queries = flood.mix.file(flood.zone(), bench.home().data());
+    var client = new LegitimateClient(InetAddress.getLoopbackAddress(), server, Optional.empty());
     if (flood == Flood.RELAYED_KNOWN) {
-      var _ = client.goodPercent(seconds());
+      var _ = client.send(flood.measuredQueries(seconds()), seconds());
     }
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       // The client needs additional time for its last responses.
@@ -181,15 +227,16 @@ public final class FloodBench extends ClusterBenchCommand {
                   .home()
                   .loadGenerator()
                   .flood(server, queries, 1.1 * (warmUpSeconds(server) + seconds()) + 1, rate));
-      double good = measure(client);
+      var outcome = measure(client, flood);
       System.out.printf(
           "  port %d: %.0f flood queries per second%n",
           server.getPort(), sent.get().sent() / sent.get().seconds());
-      return good;
+      return outcome;
     }
   }
 
-  private double floodHandshakes(InetSocketAddress server, Path certificate) throws Exception {
+  private LegitimateClient.Outcome floodHandshakes(InetSocketAddress server, Path certificate)
+      throws Exception {
     var tls = trusting(certificate);
     var engine = tls.createSSLEngine();
     engine.setUseClientMode(true);
@@ -202,8 +249,8 @@ public final class FloodBench extends ClusterBenchCommand {
         threads.execute(() -> repeatHello(address, Arrays.copyOf(hello.array(), hello.position())));
       }
       return measure(
-          new LegitimateClient(
-              InetAddress.ofLiteral("127.200.0.1"), server, ZONE, Optional.of(tls)));
+          new LegitimateClient(InetAddress.ofLiteral("127.200.0.1"), server, Optional.of(tls)),
+          Flood.HANDSHAKES);
     } finally {
       threads.shutdownNow();
     }

@@ -1,7 +1,5 @@
 package io.swarmdns.bench.query;
 
-import io.swarmdns.bench.cluster.BenchQuery;
-import io.swarmdns.bench.load.BenchZone;
 import io.swarmdns.bench.servers.BenchServer;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -10,42 +8,59 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
-import org.xbill.DNS.Section;
 
-/// Queries existing names during a flood. Each query gets one second and is never retransmitted,
+/// Sends legitimate queries during a flood. Each query gets one second and is never retransmitted,
 /// but a truncated response is retried over TCP, as a resolver does.
 ///
 /// @param tls if present, every tenth query uses a new TLS connection
-record LegitimateClient(
-    InetAddress source, InetSocketAddress server, BenchZone zone, Optional<SSLContext> tls) {
-  private static final int PER_SECOND = 100;
+public record LegitimateClient(
+    InetAddress source, InetSocketAddress server, Optional<SSLContext> tls) {
   private static final int TIMEOUT_MILLIS = 1_000;
   private static final int UDP_BYTES_MAX = 512;
 
-  /// Returns the percentage of the queries that were answered in time.
-  double goodPercent(int seconds) throws InterruptedException {
-    var good = new AtomicInteger();
-    int count = seconds * PER_SECOND;
-    try (var threads = Executors.newCachedThreadPool()) {
-      for (int i = 0; i < count; i++) {
-        int number = i;
-        threads.execute(() -> good.addAndGet(isAnswered(number) ? 1 : 0));
-        Thread.sleep(1_000 / PER_SECOND);
-      }
+  /// The queries that were sent, and those of them that were answered correctly and in time.
+  public record Outcome(List<LegitimateQuery> sent, List<LegitimateQuery> answered) {
+    public double goodPercent(LegitimateQuery.Kind kind) {
+      return 100.0 * count(answered, kind) / count(sent, kind);
     }
-    return 100.0 * good.get() / count;
+
+    private static long count(List<LegitimateQuery> queries, LegitimateQuery.Kind kind) {
+      return queries.stream().filter(query -> query.kind() == kind).count();
+    }
   }
 
-  private boolean isAnswered(int number) {
-    byte[] query = new BenchQuery("h" + number + "." + zone.origin(), BenchQuery.A).message();
+  /// Sends the queries at even intervals over the given time, and waits for the last response.
+  public Outcome send(List<LegitimateQuery> queries, int seconds) throws InterruptedException {
+    Queue<LegitimateQuery> answered = new ConcurrentLinkedQueue<>();
+    long startNanos = System.nanoTime();
+    try (var threads = Executors.newCachedThreadPool()) {
+      for (int i = 0; i < queries.size(); i++) {
+        long dueNanos = startNanos + TimeUnit.SECONDS.toNanos(seconds) * i / queries.size();
+        TimeUnit.NANOSECONDS.sleep(dueNanos - System.nanoTime());
+        int number = i;
+        var query = queries.get(i);
+        threads.execute(() -> {
+          if (isAnswered(query, number)) {
+            answered.add(query);
+          }
+        });
+      }
+    }
+    return new Outcome(queries, List.copyOf(answered));
+  }
+
+  private boolean isAnswered(LegitimateQuery legitimate, int number) {
+    byte[] query = legitimate.message();
     long begun = System.nanoTime();
     try {
       var response =
@@ -56,7 +71,7 @@ record LegitimateClient(
       if (response.getHeader().getFlag(Flags.TC)) {
         response = overStream(SocketFactory.getDefault(), server.getPort(), query);
       }
-      return !response.getSection(Section.ANSWER).isEmpty()
+      return legitimate.isAnsweredBy(response)
           && System.nanoTime() - begun < TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS);
     } catch (IOException _) {
       return false;
