@@ -10,10 +10,12 @@
  * RCODE, u8 expectation flags (defined below) and the DNS message. Queries are sent roughly in file
  * order, and the file is repeated in a loop.
  *
- * Usage: loadgen [-u] [-p] [-s SOCKETS] [-x INTERFACE] ADDRESS PORT FILE SECONDS WINDOW [RATE]
+ * Usage: loadgen [-u] [-p] [-b COUNT] [-s SOCKETS] [-x INTERFACE] ADDRESS PORT FILE SECONDS WINDOW [RATE]
  *   -u      do not validate responses, for example when measuring the echo server
  *   -p      with RATE, pause between bursts instead of spinning, which makes the latencies meaningless,
  *           and do not use UDP_SEGMENT, which older kernels reject without checksum offload
+ *   -b      with RATE and -u, send each query COUNT times in a row, each time with other letters in its
+ *           first label, and sleep briefly instead of spinning
  *   -x      use AF_XDP on this veth device instead of sockets, with 32,768 source ports. The source
  *           address is ADDRESS plus 1, and each MAC address is 02:00 followed by the IPv4 address
  *   SOCKETS the number of client sockets, each with its own port; default 8
@@ -57,6 +59,7 @@ enum {
 	ANSWER_MAX = 4096,
 	SOCKET_BUFFER = 4 << 20,
 	PAUSE_US = 20000, /* for -p */
+	BURST_PAUSE_US = 500, /* for -b */
 	SPIN_NS = 10000, /* for -x */
 	HISTOGRAM = 100000, /* buckets of one microsecond; the last also counts all higher latencies */
 };
@@ -103,6 +106,7 @@ static uint64_t start_ns;
 static double rate; /* queries per second, or 0 to send as fast as the server answers */
 static uint32_t histogram[HISTOGRAM];
 static int pausing; /* -p */
+static unsigned burst; /* -b, or 0 */
 static const char *interface; /* -x, or NULL */
 static struct udp_frame frame_template;
 static uint64_t idle_ns; /* the time spent spinning in wait_for_answers() */
@@ -321,6 +325,21 @@ static void release_oldest(struct lane *lane)
 	}
 }
 
+/* Returns the query that comes `ahead` positions after the next one. */
+static const struct query *next_query(unsigned ahead)
+{
+	if (burst > 0)
+		return &queries[(sent + ahead) / burst % query_count];
+	return &queries[query_next + ahead < query_count ? query_next + ahead : (query_next + ahead) % query_count];
+}
+
+/* Overwrites the first label of the query's name with the number, in base 26. */
+static void vary_name(uint8_t *message, uint64_t number)
+{
+	for (unsigned i = 1; i <= message[12]; i++, number /= 26)
+		message[12 + i] = (uint8_t)('a' + number % 26);
+}
+
 /* Sends up to `count` queries and returns the number sent. */
 static unsigned ask(struct lane *lane, unsigned count)
 {
@@ -332,8 +351,10 @@ static unsigned ask(struct lane *lane, unsigned count)
 		uint16_t id = (uint16_t)(lane->next_id + n);
 		if ((uint16_t)(id + 1) == lane->oldest_id)
 			release_oldest(lane); /* a lost query must not stall the socket when the IDs wrap around */
-		const struct query *q = &queries[query_next + n < query_count ? query_next + n : (query_next + n) % query_count];
+		const struct query *q = next_query(n);
 		memcpy(buffers[n], q->message, q->length);
+		if (burst > 0)
+			vary_name(buffers[n], sent + n);
 		buffers[n][0] = (uint8_t)(id >> 8);
 		buffers[n][1] = (uint8_t)id;
 		datagrams[n] = (struct iovec){buffers[n], q->length};
@@ -482,11 +503,13 @@ int main(int argc, char **argv)
 	signal(SIGTERM, end_soon);
 	int check = 1;
 	int option;
-	while ((option = getopt(argc, argv, "ups:x:")) > 0) {
+	while ((option = getopt(argc, argv, "upb:s:x:")) > 0) {
 		if (option == 'u')
 			check = 0;
 		else if (option == 'p')
 			pausing = 1;
+		else if (option == 'b')
+			burst = (unsigned)atoi(optarg);
 		else if (option == 'x')
 			interface = optarg;
 		else if (option == 's')
@@ -495,7 +518,7 @@ int main(int argc, char **argv)
 			return 2;
 	}
 	if (argc < optind + 5 || lane_count < 1 || lane_count > SOCKETS_MAX) {
-		fprintf(stderr, "Usage: %s [-u] [-p] [-s SOCKETS] [-x INTERFACE] ADDRESS PORT FILE SECONDS WINDOW [RATE]\n", argv[0]);
+		fprintf(stderr, "Usage: %s [-u] [-p] [-b COUNT] [-s SOCKETS] [-x INTERFACE] ADDRESS PORT FILE SECONDS WINDOW [RATE]\n", argv[0]);
 		return 2;
 	}
 	if (interface != NULL)
@@ -535,8 +558,8 @@ int main(int argc, char **argv)
 		}
 		if (moved == 0 && rate == 0)
 			wait_for_answers(1);
-		if (moved == 0 && pausing) {
-			usleep(PAUSE_US);
+		if (moved == 0 && (pausing || burst > 0)) {
+			usleep(pausing ? PAUSE_US : BURST_PAUSE_US);
 			now = now_ns();
 		}
 	} while (now < end && !told_to_end);

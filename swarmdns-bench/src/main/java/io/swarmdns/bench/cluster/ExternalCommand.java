@@ -36,14 +36,14 @@ public final class ExternalCommand {
     run("taskset", "-a", "-c", "-p", cores, "" + pid);
   }
 
-  /// Sends a diagnostic command to a JVM with `jcmd`.
+  /// Sends a diagnostic command to a JVM with `jcmd`, and returns its output.
   ///
   /// @param command a command listed by `jcmd PID help`, followed by its arguments
-  public static void jcmd(long pid, String... command) throws IOException, InterruptedException {
+  public static String jcmd(long pid, String... command) throws IOException, InterruptedException {
     var words = new ArrayList<String>();
     words.add(Path.of(System.getProperty("java.home"), "bin", "jcmd").toString());
     words.add("" + pid);
     words.addAll(List.of(command));
-    run(words.toArray(String[]::new));
+    return run(words.toArray(String[]::new));
   }
 }

@@ -90,6 +90,12 @@ public record LoadGenerator(
     return new LoadGenerator(program, sockets, network.clientPrefix(), options);
   }
 
+  /// Returns a generator for [#flood] that sends each query of the file `count` times in a row,
+  /// each time with a different first label. This generator sleeps when no query is due.
+  public LoadGenerator inBurstsOf(int count) {
+    return new LoadGenerator(program, sockets, prefix, List.of("-b", "" + count));
+  }
+
   /// Sends queries as fast as the server answers them, without validating the responses.
   public Outcome unchecked(int port, Path queries, double seconds)
       throws IOException, InterruptedException {

@@ -89,12 +89,8 @@ record XdpSoakNode(BenchServerProcess process, Link link, Path home, BenchAdminC
     }
   }
 
-  /// Returns the resident anonymous memory after the JVM has released its unused memory.
   long retainedMebibytes() throws IOException, InterruptedException {
-    ExternalCommand.jcmd(process.pid(), "GC.run");
-    ExternalCommand.jcmd(process.pid(), "System.trim_native_heap");
-    Thread.sleep(Duration.ofSeconds(1)); // G1 releases heap regions in the background
-    return ProcessMemory.kibibytes(process.pid(), "status", "RssAnon:") / 1024;
+    return ProcessMemory.retainedMebibytes(process.pid());
   }
 
   List<String> loggedErrors() throws IOException {

@@ -24,7 +24,18 @@ import picocli.CommandLine.Option;
     description =
         "Measures relayed queries: their cost, and the effect"
             + " of node faults, floods and rebalancing.",
-    footer = "%nExample:%n  scripts/bench relay --quick --only cost,trouble")
+    footer = {
+      "%nThe parts many-zones and large-zone flood a relaying node with random names, in",
+      "10,000 zones or in one zone of two million names. They fail if that node's live",
+      "heap grows by more than "
+          + RelayBounds.HEAP_GROWTH_MAX_MIB
+          + " MiB or its resident memory by more than "
+          + RelayBounds.RESIDENT_GROWTH_MAX_MIB
+          + " MiB,",
+      "or if the holder uses more than " + RelayBounds.HOLDER_CORE_MAX_PERCENT + " %% of a core.",
+      "A run also fails if the flood is too slow or makes the node fetch no names.",
+      "%nExample:%n  scripts/bench relay --quick --only cost,trouble"
+    })
 public final class RelayBench extends ClusterBenchCommand {
   private static final int NODES = 6;
   private static final int GROUPS = 8;
@@ -44,6 +55,10 @@ public final class RelayBench extends ClusterBenchCommand {
     FLOOD,
     /// See [RelayReflection].
     REFLECTION,
+    /// See [RelayBounds#floodManyZones].
+    MANY_ZONES,
+    /// See [RelayBounds#floodLargeZone].
+    LARGE_ZONE,
     /// See [DnsdistComparison].
     DNSDIST,
     /// One node is added and another is removed, so that placement groups move.
@@ -53,11 +68,13 @@ public final class RelayBench extends ClusterBenchCommand {
     /// is renamed.
     @Override
     public String toString() {
-      return this == PEER_FAULTS ? "TROUBLE" : name();
+      return this == PEER_FAULTS ? "TROUBLE" : name().replace('_', '-');
     }
   }
 
-  @Option(names = "--quick", description = "run phases of 3 seconds instead of 10")
+  @Option(
+      names = "--quick",
+      description = "run phases of 3 seconds instead of 10, and a quarter of the long floods")
   boolean quick;
 
   @Option(
@@ -93,13 +110,25 @@ public final class RelayBench extends ClusterBenchCommand {
     if (parts.contains(Part.REFLECTION)) {
       new RelayReflection(this).measure(seconds);
     }
+    int floodSeconds = RelayBounds.FULL_SECONDS / (quick ? 4 : 1);
+    boolean isWithinBounds = true;
+    if (parts.contains(Part.MANY_ZONES)) {
+      try (var bounds = new RelayBounds(this, floodSeconds)) {
+        isWithinBounds &= bounds.floodManyZones();
+      }
+    }
+    if (parts.contains(Part.LARGE_ZONE)) {
+      try (var bounds = new RelayBounds(this, floodSeconds)) {
+        isWithinBounds &= bounds.floodLargeZone();
+      }
+    }
     if (parts.contains(Part.DNSDIST)) {
       DnsdistComparison.measure(this, seconds);
     }
     if (parts.contains(Part.MOVES)) {
       new RebalanceUnderLoad(this, perSecond).measure(quick);
     }
-    return 0;
+    return isWithinBounds ? 0 : 1;
   }
 
   /// Creates a new cluster and runs [Part#PEER_FAULTS] and [Part#FLOOD] on it, each only if
