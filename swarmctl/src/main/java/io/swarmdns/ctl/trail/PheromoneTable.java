@@ -64,14 +64,18 @@ public final class PheromoneTable {
     return Math.round(micros / 10) / 100.0;
   }
 
-  private static String note(Trail trail, String ejectedNote) {
+  static String note(Trail trail, String ejectedNote) {
     if (!trail.getConnected()) {
       return "not connected";
     }
     if (trail.getDraining()) {
       return "leaving";
     }
-    return trail.getEjected() ? ejectedNote : "";
+    if (trail.getEjected()) {
+      return ejectedNote;
+    }
+    var lagging = trail.getLaggingGroupsList().stream().sorted().map(String::valueOf).toList();
+    return lagging.isEmpty() ? "" : "lagging: used last for group " + String.join(", ", lagging);
   }
 
   /// Prints the table as text.

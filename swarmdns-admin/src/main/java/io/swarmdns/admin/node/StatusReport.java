@@ -156,6 +156,7 @@ record StatusReport(
         .setAnswers(pheromone.answers())
         .setFailures(pheromone.failures())
         .addAllGroups(pheromone.groups())
+        .addAllLaggingGroups(pheromone.lagging())
         .build();
   }
 

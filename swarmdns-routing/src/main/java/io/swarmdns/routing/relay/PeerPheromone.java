@@ -17,6 +17,7 @@ import java.util.Set;
 /// @param answers the total number of queries answered
 /// @param failures the total number of queries that failed
 /// @param groups the placement groups that the peer serves
+/// @param lagging see [PeerRoute#lagging]
 public record PeerPheromone(
     String name,
     boolean connected,
@@ -30,9 +31,10 @@ public record PeerPheromone(
     boolean draining,
     long answers,
     long failures,
-    Set<Integer> groups) {
+    Set<Integer> groups,
+    Set<Integer> lagging) {
   /// Describes a peer that the relay no longer tries to reach.
   public static PeerPheromone unreachable(String name) {
-    return new PeerPheromone(name, false, 0, 0, 0, 0, 0, 0, false, false, 0, 0, Set.of());
+    return new PeerPheromone(name, false, 0, 0, 0, 0, 0, 0, false, false, 0, 0, Set.of(), Set.of());
   }
 }

@@ -471,7 +471,9 @@ final class RelayDispatcher {
     var bySlot = new HashMap<Integer, Pheromone>();
     router.pheromones(now).forEach(pheromone -> bySlot.put(pheromone.peer(), pheromone));
     return peerTable.all().stream()
-        .map(peerState -> peerState.pheromone(bySlot.get(peerState.slot()), now))
+        .map(peerState ->
+            peerState.pheromone(
+                bySlot.get(peerState.slot()), peerTable.laggingGroups(peerState), now))
         .toList();
   }
 

@@ -6,9 +6,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The state of one relay peer, which persists across successive links. Confined to the relay
@@ -104,15 +102,13 @@ final class RelayPeerState {
     return peer.groups().contains(group) || peer.unconfirmed().contains(group);
   }
 
-  /// @param isLagging tests a placement group
-  PeerRoute route(Predicate<Integer> isLagging) {
+  PeerRoute route(Set<Integer> lagging) {
     var loaded = new HashSet<>(peer.groups());
     for (int group : peer.unconfirmed()) {
       if (edits.getOrDefault(group, SeenEdits.NONE) != SeenEdits.NONE) {
         loaded.add(group);
       }
     }
-    var lagging = peer.groups().stream().filter(isLagging).collect(Collectors.toSet());
     return new PeerRoute(peer.name(), peer.address(), loaded, peer.groups(), lagging);
   }
 
@@ -216,10 +212,23 @@ final class RelayPeerState {
   }
 
   /// @param pheromone the router's statistics for this peer, or null if the peer has no slot
-  PeerPheromone pheromone(@Nullable Pheromone pheromone, long nowNanos) {
+  PeerPheromone pheromone(@Nullable Pheromone pheromone, Set<Integer> lagging, long nowNanos) {
     return pheromone == null
         ? new PeerPheromone(
-            peer.name(), false, 0, 0, 0, 0, 0, 0, false, false, answers, failures, peer.groups())
+            peer.name(),
+            false,
+            0,
+            0,
+            0,
+            0,
+            0,
+            0,
+            false,
+            false,
+            answers,
+            failures,
+            peer.groups(),
+            lagging)
         : new PeerPheromone(
             peer.name(),
             true,
@@ -233,6 +242,7 @@ final class RelayPeerState {
             pheromone.draining(),
             answers,
             failures,
-            peer.groups());
+            peer.groups(),
+            lagging);
   }
 }

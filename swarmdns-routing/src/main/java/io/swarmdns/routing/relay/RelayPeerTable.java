@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -74,7 +75,13 @@ final class RelayPeerTable {
         return false;
       }
     }
-    return peerState.groups().contains(group);
+    return peerState.slot() != PheromoneRouter.NO_PEER && peerState.groups().contains(group);
+  }
+
+  Set<Integer> laggingGroups(RelayPeerState peerState) {
+    return peerState.groups().stream()
+        .filter(group -> isLagging(peerState, group))
+        .collect(Collectors.toSet());
   }
 
   /// Returns whether a peer that serves a placement group is waiting for its link to be
@@ -114,7 +121,7 @@ final class RelayPeerTable {
   List<PeerRoute> ranking() {
     return router.ranking(clock.getAsLong()).stream()
         .map(this::at)
-        .map(peerState -> peerState.route(group -> isLagging(peerState, group)))
+        .map(peerState -> peerState.route(laggingGroups(peerState)))
         .toList();
   }
 

@@ -80,6 +80,9 @@ class HolderRankingTest {
     assertAnsweredBy(near);
     gossipLeaderless("near");
     assertEquals(List.of("near"), lagging());
+    assertEquals(
+        List.of(Set.of(), Set.of(GROUP)),
+        fixture.dispatcher.pheromones().stream().map(PeerPheromone::lagging).toList());
     assertAnsweredBy(far);
     gossipLeaderless();
     assertAnsweredBy(near);

@@ -224,7 +224,7 @@ class MetricsTest {
 
   private static PeerPheromone pheromone(String node, boolean ejected) {
     return new PeerPheromone(
-        node, true, 812.4, 500, 300, 0.5, 3, 0.01, ejected, false, 100, 1, Set.of(1, 2));
+        node, true, 812.4, 500, 300, 0.5, 3, 0.01, ejected, false, 100, 1, Set.of(1, 2), Set.of());
   }
 
   @AfterEach
