@@ -28,7 +28,7 @@ public record LegitimateClient(
   private static final int TIMEOUT_MILLIS = 1_000;
   private static final int UDP_BYTES_MAX = 512;
 
-  /// The queries that were sent, and those of them that were answered correctly and in time.
+  /// All sent queries, and the subset that was answered correctly and in time.
   public record Outcome(List<LegitimateQuery> sent, List<LegitimateQuery> answered) {
     public double goodPercent(LegitimateQuery.Kind kind) {
       return 100.0 * count(answered, kind) / count(sent, kind);

@@ -178,8 +178,8 @@ final class RelayBounds implements AutoCloseable {
     return PlacedZones.writeQueries(names, home.resolve("flood"));
   }
 
-  /// The resources that one flood has used. The memory and the lists are those of the relaying node
-  /// at the end of the flood, after a full garbage collection.
+  /// The resources that one flood has used. Memory and lists are measured on the relaying node at
+  /// the end of the flood, after a full garbage collection.
   record Usage(
       double holderCorePercent,
       double heapGrowthMib,

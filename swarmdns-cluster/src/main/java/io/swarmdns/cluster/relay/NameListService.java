@@ -7,6 +7,7 @@ import io.swarmdns.peer.channel.ResponseStream;
 import io.swarmdns.proto.NameListPiece;
 import io.swarmdns.proto.NameListRequest;
 import io.swarmdns.proto.NameListsGrpc;
+import io.swarmdns.system.RateLimitedLogger;
 import io.swarmdns.zone.limit.NameList;
 import io.swarmdns.zone.limit.NameList.Descendants;
 import io.swarmdns.zone.name.NameHash;
@@ -18,10 +19,14 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.LoggerFactory;
 
 /// Sends the [NameList] of a local zone to a node that relays a flood. It sends one list at a time,
 /// and pauses after each, which bounds its CPU time however many nodes are flooded. Thread-safe.
 public final class NameListService extends NameListsGrpc.NameListsImplBase {
+  private static final RateLimitedLogger LOG =
+      new RateLimitedLogger(LoggerFactory.getLogger(NameListService.class));
+
   /// Limits the average rate to 500,000 names per second.
   private static final long PAUSE_NANOS_PER_NAME = 2_000;
 
@@ -44,6 +49,10 @@ public final class NameListService extends NameListsGrpc.NameListsImplBase {
   @Override
   public void list(NameListRequest request, StreamObserver<NameListPiece> observer) {
     var pieces = new ResponseStream<>(observer);
+    Thread.ofVirtual().name("name list").start(() -> sendInTurn(request, pieces));
+  }
+
+  private void sendInTurn(NameListRequest request, ResponseStream<NameListPiece> pieces) {
     try {
       var zone = ZoneId.parse(request.getZone());
       if (sending.tryAcquire(WAIT_MAX.toNanos(), TimeUnit.NANOSECONDS)) {
@@ -60,6 +69,9 @@ public final class NameListService extends NameListsGrpc.NameListsImplBase {
       pieces.fail(Status.INVALID_ARGUMENT.withDescription(e.getMessage()));
     } catch (StatusRuntimeException e) {
       pieces.fail(e.getStatus());
+    } catch (RuntimeException e) {
+      LOG.warn("cannot list the names of {}", request.getZone(), e);
+      pieces.fail(Status.INTERNAL);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       pieces.fail(Status.CANCELLED);

@@ -211,6 +211,14 @@ class NameListTransferTest {
     }
   }
 
+  @Test
+  void aListThatExceedsTheFlowControlWindowArrives() throws IOException {
+    load(ZONE, 1, hosts(300_000));
+    relaying.floodedZones().report(ZONE);
+    new NameListFetcher(relaying, this::holdersOf).run();
+    assertEquals("POSITIVE 0", predictedAccount(Name.fromString("h299999.a.test."), Type.A));
+  }
+
   /// Nodes of different versions must compute the same entry.
   @Test
   void theEncodingOfAnEntryIsStable() {

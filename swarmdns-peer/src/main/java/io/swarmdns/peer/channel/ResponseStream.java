@@ -77,7 +77,8 @@ public final class ResponseStream<T> {
     }
   }
 
-  /// Blocks until flow control allows another message, then sends the message.
+  /// Blocks until flow control allows another message, then sends the message. Must not be called
+  /// from the service method, because gRPC reports readiness only after that method has returned.
   ///
   /// @throws io.grpc.StatusRuntimeException if the call has ended, or the client reads nothing for
   ///   one minute
