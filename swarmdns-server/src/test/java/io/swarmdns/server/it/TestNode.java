@@ -39,7 +39,7 @@ import org.xbill.DNS.Type;
 /// as a `swarmdnsd` process, or as an [InProcessNode].
 public final class TestNode implements AutoCloseable {
   private static final int DNS_PORT = 5300;
-  private static final int CLUSTER_PORT = 7530;
+  public static final int CLUSTER_PORT = 7530;
   public static final int STATUS_PORT = 5380;
   private static final int LOG_TAIL_CHARACTERS = 6000;
   private static final Duration STOP_TIMEOUT = Poll.TIMEOUT;
@@ -120,6 +120,14 @@ public final class TestNode implements AutoCloseable {
   public void configureSwarm(String setting) throws IOException {
     var text = Files.readString(configuration());
     Files.writeString(configuration(), text.replace("swarm: {", "swarm: {" + setting + ", "));
+  }
+
+  /// Makes other nodes connect to this node through a proxy at another address.
+  public void advertise(String proxy) throws IOException {
+    var text = Files.readString(configuration());
+    var direct = "address: " + address + ",";
+    Files.writeString(configuration(), text.replace(direct, "address: " + proxy + ","));
+    configureSwarm("bind: " + address);
   }
 
   public String address() {

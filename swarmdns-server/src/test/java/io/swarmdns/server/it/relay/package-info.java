@@ -1,0 +1,4 @@
+@NullMarked
+package io.swarmdns.server.it.relay;
+
+import org.jspecify.annotations.NullMarked;
