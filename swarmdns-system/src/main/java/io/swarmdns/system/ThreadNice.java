@@ -30,9 +30,14 @@ public final class ThreadNice {
 
   /// Returns the nice value of the process's first thread, or 0 if the system is not Linux.
   public static int ofProcess() {
-    return IS_LINUX
-        ? (int) Calls.GETPRIORITY.call(PRIO_PROCESS, ProcessHandle.current().pid(), 0)
-        : 0;
+    return of((int) ProcessHandle.current().pid());
+  }
+
+  /// Returns the nice value of a thread, or 0 if the system is not Linux.
+  ///
+  /// @param thread the kernel's thread ID
+  public static int of(int thread) {
+    return IS_LINUX ? (int) Calls.GETPRIORITY.call(PRIO_PROCESS, thread, 0) : 0;
   }
 
   /// Binds the C functions lazily, so that they are never looked up on systems other than Linux.

@@ -352,7 +352,13 @@ public final class Node implements AutoCloseable {
     clock.start(timer);
     resources.start(timer);
     timer.repeat(
-        "thread check", CarrierWatchdog.INTERVAL, CarrierWatchdog.INTERVAL, CarrierWatchdog::check);
+        "thread check",
+        CarrierWatchdog.INTERVAL,
+        CarrierWatchdog.INTERVAL,
+        () -> {
+          CarrierWatchdog.check();
+          ThreadPriorities.lowerChildrenOfEventLoops();
+        });
     problems.start();
     ThreadPriorities.lowerAllButEventLoops(name);
   }

@@ -5,10 +5,12 @@ import io.swarmdns.routing.relay.QueryRelay;
 import io.swarmdns.system.ThreadNice;
 import io.swarmdns.transport.Frontends;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /// needs 60 % of the only processor. While another thread loads zones, compacts zones or compiles
 /// code, the event loop would get only 50 %, and queries would be lost. Therefore, once the node
 /// answers queries, the priority of the other threads is lowered. A thread that is started later
-/// inherits the priority of its parent thread.
+/// inherits the priority of its parent thread, unless that is an event loop.
 ///
 /// All nice values are added to the one with which the operator started the process.
 final class ThreadPriorities {
@@ -70,6 +72,9 @@ final class ThreadPriorities {
   /// Read only once, because the first thread is among those whose priority is lowered.
   private static final int INITIAL_NICE = ThreadNice.ofProcess();
 
+  /// The number of started threads at the last [#lowerChildrenOfEventLoops].
+  private static volatile long startedThreads;
+
   private ThreadPriorities() {}
 
   /// Lowers the priority of all existing threads, except the event loops and the threads that they
@@ -77,11 +82,26 @@ final class ThreadPriorities {
   ///
   /// @param node this node's name
   static void lowerAllButEventLoops(String node) {
+    forEachTask(task -> lower(task, node, INITIAL_NICE));
+  }
+
+  /// Lowers the threads that have inherited the priority of an event loop. An event loop that
+  /// starts a virtual thread can start a new carrier, which later runs any background work. Cheap
+  /// if no thread has started since the last call.
+  static void lowerChildrenOfEventLoops() {
+    long started = ManagementFactory.getThreadMXBean().getTotalStartedThreadCount();
+    if (started != startedThreads) {
+      startedThreads = started;
+      forEachTask(task -> lowerIfInherited(task, INITIAL_NICE));
+    }
+  }
+
+  private static void forEachTask(Consumer<Path> action) {
     if (Boolean.getBoolean(SHARED_JVM) || !Files.isDirectory(ThreadNice.TASKS)) {
       return;
     }
     try (var tasks = Files.newDirectoryStream(ThreadNice.TASKS)) {
-      tasks.forEach(task -> lower(task, node, INITIAL_NICE));
+      tasks.forEach(action);
     } catch (IOException | DirectoryIteratorException e) {
       LOG.debug("cannot lower thread priorities: {}", FailureText.of(e));
     }
@@ -92,16 +112,39 @@ final class ThreadPriorities {
   /// @param task the thread's directory in /proc/self/task
   static void lower(Path task, String node, int initialNice) {
     try {
-      int nice = niceOf(Files.readString(task.resolve("comm")).stripTrailing(), node);
-      ThreadNice.set(Integer.parseInt(task.getFileName().toString()), initialNice + nice);
+      ThreadNice.set(idOf(task), initialNice + niceOf(nameOf(task), node));
     } catch (IOException _) {
       // The thread has already exited.
     }
   }
 
+  /// Gives a thread the priority of the cluster threads, if it has a higher one without needing it.
+  static void lowerIfInherited(Path task, int initialNice) {
+    try {
+      int nice = initialNice + CLUSTER_NICE;
+      if (ThreadNice.of(idOf(task)) < nice && !hasHighPriority(nameOf(task))) {
+        ThreadNice.set(idOf(task), nice);
+      }
+    } catch (IOException _) {
+      // The thread has already exited.
+    }
+  }
+
+  private static int idOf(Path task) {
+    return Integer.parseInt(task.getFileName().toString());
+  }
+
+  private static String nameOf(Path task) throws IOException {
+    return Files.readString(task.resolve("comm")).stripTrailing();
+  }
+
+  private static boolean hasHighPriority(String name) {
+    return HIGH_PRIORITY_THREADS.stream().anyMatch(name::startsWith);
+  }
+
   /// @param name the thread's name as the kernel reports it, truncated to 15 characters
   private static int niceOf(String name, String node) {
-    if (HIGH_PRIORITY_THREADS.stream().anyMatch(name::startsWith)) {
+    if (hasHighPriority(name)) {
       return 0;
     }
     if (COMPILER_THREADS.stream().anyMatch(name::startsWith)) {

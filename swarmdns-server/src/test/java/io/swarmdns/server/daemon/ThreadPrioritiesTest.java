@@ -45,6 +45,23 @@ class ThreadPrioritiesTest {
   }
 
   @Test
+  void aThreadThatAnEventLoopHasStartedLosesTheInheritedPriority() throws Exception {
+    try (ExecutorService loop = thread(Frontends.LOOP_NAME + "-1");
+        ExecutorService carrier = thread("ForkJoinPool-1-worker-9");
+        ExecutorService background = thread("zone-load-1")) {
+      on(background, () -> lowerCurrentThread(0));
+      Callable<Integer> check =
+          () -> {
+            ThreadPriorities.lowerIfInherited(Path.of("/proc/thread-self").toRealPath(), 0);
+            return CurrentThread.nice();
+          };
+      assertEquals(0, on(loop, check));
+      assertEquals(4, on(carrier, check));
+      assertEquals(10, on(background, check));
+    }
+  }
+
+  @Test
   void clusterThreadsHaveThePriorityOfCompilers() throws Exception {
     try (ExecutorService log = thread("n1.1@group-0882");
         ExecutorService other = thread("n12.1@group-088");
