@@ -126,6 +126,7 @@ final class SettingSamples {
       case BACKUP_SIGNER -> sample(kind, "", "backup_signer {swarm: '1'}", Restored.NEVER);
       case BACKUP_DRILL -> sample(kind, "", "backup_drill {groups: 1}", Restored.NEVER);
       case SAVED_GROUP -> sample(kind, "0", "saved_group {sequence: 1}", Restored.NEVER);
+      case VAULT_STATE -> sample(kind, "n1", "vault_state {holder: 'n1'}", Restored.NEVER);
       case SAVED_FILES -> sample(kind, "n1", "saved_group {sequence: 1}", Restored.NEVER);
       case SAVED_JOURNAL -> sample(kind, "0", "saved_journal {sequence: 1}", Restored.NEVER);
       case UNSAVED_GROUP -> sample(kind, "0", "unsaved_group {node: 'n1'}", Restored.NEVER);

@@ -112,6 +112,7 @@ public final class NodePermissions {
     }
     return switch (setting.getKey().getKind()) {
       case SAVED_FILES -> true;
+      case VAULT_STATE -> setting.getVaultState().getHolder().equals(node);
       case NODE ->
           expected(change, setting.getKey())
               .filter(seen -> isAllowedSelfUpdate(seen.getNode(), setting.getNode()))

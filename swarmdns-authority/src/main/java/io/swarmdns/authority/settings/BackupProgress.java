@@ -8,12 +8,14 @@ import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.proto.Succession;
 import io.swarmdns.proto.Successions;
 import io.swarmdns.proto.Unsaved;
+import io.swarmdns.proto.VaultState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// Reads the settings that record which data is backed up, and with which signing keys.
@@ -66,6 +68,15 @@ public record BackupProgress(Settings settings) {
   /// Returns the newest backup of a node's own files, or empty if there is none.
   public Optional<SavedGroup> savedFiles(String node) {
     return settings.get(Kind.SAVED_FILES, node).map(Setting::getSavedGroup);
+  }
+
+  /// Returns the recorded state of each vault, by the name of its node or external vault.
+  public NavigableMap<String, VaultState> vaultStates() {
+    var states = new TreeMap<String, VaultState>();
+    for (var setting : settings.all(Kind.VAULT_STATE)) {
+      states.put(setting.getVaultState().getHolder(), setting.getVaultState());
+    }
+    return states;
   }
 
   /// Returns how long the most overdue placement group backup has been due. Empty if no backup is

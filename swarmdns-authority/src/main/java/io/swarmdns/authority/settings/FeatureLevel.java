@@ -131,6 +131,10 @@ public final class FeatureLevel {
   /// can be sent to several holders.
   public static final int HEDGED_UPDATES = 13;
 
+  /// The settings record the place and the last verification of each vault, and a drill has a
+  /// result for each external vault.
+  public static final int VAULT_STATES = 13;
+
   /// The highest feature level that this build supports.
   public static final int CURRENT = 13;
 

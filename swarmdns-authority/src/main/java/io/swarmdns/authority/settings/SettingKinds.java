@@ -189,6 +189,8 @@ public final class SettingKinds {
           new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
               .audit(SettingTexts::backupSigner, "")
               .notExported(OF_CA);
+      case VAULT_STATE ->
+          new SettingKind(Restore.NEVER, FeatureLevel.VAULT_STATES).notExported(STATUS);
       case BACKUP_DRILL ->
           new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
               .audit("restoring the backups was tried", "")

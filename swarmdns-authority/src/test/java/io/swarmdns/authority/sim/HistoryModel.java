@@ -175,6 +175,7 @@ final class HistoryModel {
           STEERING,
           BACKUP_RECIPIENT,
           BACKUP_DRILL,
+          VAULT_STATE,
           VALUE_NOT_SET ->
           true;
     };

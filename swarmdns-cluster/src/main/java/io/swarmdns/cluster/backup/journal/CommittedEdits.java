@@ -39,6 +39,7 @@ public record CommittedEdits(
           Kind.SAVED_JOURNAL,
           Kind.BACKUP_DRILL,
           Kind.SAVED_FILES,
+          Kind.VAULT_STATE,
           Kind.CLUSTER_TIME);
 
   public static CommittedEdits of(CommittedEntries committed) {
