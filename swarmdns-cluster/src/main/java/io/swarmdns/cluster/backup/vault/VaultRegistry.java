@@ -152,6 +152,11 @@ public final class VaultRegistry {
     return List.copyOf(others.values());
   }
 
+  /// Returns the names of the configured external vaults.
+  public List<String> externalNames() {
+    return List.copyOf(external.keySet());
+  }
+
   /// Returns the names of all holders, starting with this node.
   public List<String> names() {
     var nodes =
