@@ -26,7 +26,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The number of voters has dropped to {{ $value }}: one more failure can block all changes"
-          description: "Return a drained node to service (swarmctl node undrain), or add a primary node or a witness (swarmctl token create). If the cluster was reduced on purpose, this alert resolves after a week."
+          description: "Return a drained node to service (swarmctl node undrain NODE), or add a primary node or a witness (swarmctl token create). If the cluster was reduced on purpose, this alert resolves after a week."
       - alert: SwarmdnsRestartsOften
         expr: changes(process_start_time_seconds[15m]) > 4 and on (job, instance) swarmdns_build_info
         labels: {severity: warning}
@@ -39,7 +39,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has not been READY for 5 minutes"
-          description: "http://{{ $labels.instance }}/ready shows the node's state and warnings. If the state is DRAINING, run swarmctl node undrain when maintenance is complete. If it is INITIALIZE, the node is still loading zones or is not receiving changes from the leader: check its disk and its log port (7532 and up)."
+          description: "http://{{ $labels.instance }}/ready shows the node's state and warnings. If the state is DRAINING, run swarmctl node undrain NODE when maintenance is complete. If it is INITIALIZE, the node is still loading zones or is not receiving changes from the leader: check its disk and its log port (7532 and up)."
       - alert: SwarmdnsNoLeader
         expr: >-
           swarmdns_swarm_group_leaderless
@@ -180,14 +180,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "An {{ $labels.certificate }} certificate has expired or expires within 30 days"
-          description: "{{ if eq $labels.certificate `issuer` }}Once the issuer certificate has expired, the nodes reject each other's connections. Retrieve the cluster's root key, and run swarmctl issuer replace.{{ else }}swarmctl status names the administrator. Create a new identity with swarmctl admin create, and revoke the old one.{{ end }}"
+          description: "{{ if eq $labels.certificate `issuer` }}Once the issuer certificate has expired, the nodes reject each other's connections. Retrieve the cluster's root key, and run swarmctl issuer replace --root-key FILE.{{ else }}swarmctl status names the administrator. Create a new identity with swarmctl admin create NAME, and revoke the old one.{{ end }}"
       - alert: SwarmdnsRootCertificateExpires
         expr: min by (job) (swarmdns_certificate_expiry_seconds{certificate="root"}) < 365 * 86400
         for: 15m
         labels: {severity: warning}
         annotations:
           summary: "The cluster's root certificate has expired or expires within a year"
-          description: "Restore a backup into a new cluster with swarmdnsd restore, and join the nodes to that cluster."
+          description: "Restore a backup into a new cluster with swarmdnsd restore --from VAULT --key FILE, and join the nodes to that cluster."
       - alert: SwarmdnsZoneRefused
         expr: swarmdns_zones_failed > 0
         labels: {severity: warning}
@@ -215,7 +215,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} answers more than 25 % of all queries with REFUSED"
-          description: "http://{{ $labels.instance }}/busiest lists the queried names under not_served. If one of your zones is listed, swarmctl zone list --deleted shows who deleted it, and swarmctl zone undelete restores it. Queries for other domains are harmless."
+          description: "http://{{ $labels.instance }}/busiest lists the queried names under not_served. If one of your zones is listed, swarmctl zone list --deleted shows who deleted it, and swarmctl zone undelete ZONE restores it. Queries for other domains are harmless."
       - alert: SwarmdnsSlowAnswers
         expr: histogram_quantile(0.9, rate(swarmdns_client_wait_seconds_bucket[2m])) > 0.05
         for: 5m
@@ -294,7 +294,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "A secondary zone keeps its last version, because the cluster has refused a newer one"
-          description: "swarmctl status shows the reason, and when the held zone and its signatures expire. Correct the zone on its primary server, or accept it with swarmctl zone transfer."
+          description: "swarmctl status shows the reason, and when the held zone and its signatures expire. Correct the zone on its primary server, or accept it with swarmctl zone transfer ZONE --override mass-deletion."
       - alert: SwarmdnsSigningDeviceDown
         expr: swarmdns_signing_device_up == 0
         for: 5m
@@ -351,7 +351,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Older backups on {{ $labels.instance }} need an object that is missing from all nodes"
-          description: "The node's log names the object. swarmctl backup verify shows which backups are complete, and swarmctl backup now creates a new backup."
+          description: "The node's log names the object. swarmctl backup verify --key FILE VAULT shows which backups are complete, and swarmctl backup now creates a new backup."
       - alert: SwarmdnsBackupNotScrubbed
         expr: swarmdns_backup_scrub_age_seconds > 15 * 86400
         labels: {severity: warning}
@@ -371,14 +371,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Target {{ $labels.target }} of pool {{ $labels.pool }} fails its health check"
-          description: "swarmctl pool show lists the error in each region. During planned maintenance, force the target down to silence this alert."
+          description: "swarmctl pool show POOL lists the error in each region. During planned maintenance, force the target down to silence this alert."
       - alert: SwarmdnsAllTargetsDown
         expr: max by (job) (swarmdns_pools_down) > 0
         for: 1m
         labels: {severity: critical}
         annotations:
           summary: "All targets of a pool fail their health checks"
-          description: "Answers use the next pool, or all targets if no pool is healthy. swarmctl status names the pool, and swarmctl pool show lists the errors."
+          description: "Answers use the next pool, or all targets if no pool is healthy. swarmctl status names the pool, and swarmctl pool show POOL lists the errors."
       - alert: SwarmdnsHealthResultsStale
         expr: swarmdns_pool_targets_stale > 0
         for: 2m

@@ -3,7 +3,6 @@ package io.swarmdns.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.ctl.command.ProcessContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,13 +31,8 @@ class CommandReferenceTest {
   private static final int SHARING_COMMANDS_MIN = 4;
 
   @Test
-  void theReferenceOfSwarmctlIsCurrent() throws Exception {
-    // The package of swarmctl does not export its command tree.
-    var tree =
-        Class.forName("io.swarmdns.ctl.Main")
-            .getDeclaredMethod("commandLine", ProcessContext.class, List.class);
-    tree.setAccessible(true);
-    assertCurrent((CommandLine) tree.invoke(null, ProcessContext.ofProcess(), List.of()));
+  void theReferenceOfSwarmctlIsCurrent() throws IOException {
+    assertCurrent(CommandSyntax.commandLine(List.of("swarmctl")));
   }
 
   @Test

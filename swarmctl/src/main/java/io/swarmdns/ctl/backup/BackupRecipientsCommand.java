@@ -62,7 +62,7 @@ final class BackupRecipientsCommand extends CommandGroup {
         columns,
         "recipients",
         "no recipients, so no backups are created; run swarmctl"
-            + " backup keygen, then swarmctl backup recipients add",
+            + " backup keygen NAME, then swarmctl backup recipients add NAME NAME.pub",
         reply.getRecipientsList());
     if (!session.isJson()) {
       for (var former : BackupReportCommand.fetchHistory(session).getFormerRecipientsList()) {

@@ -138,7 +138,7 @@ public record BackupHandler(AdminContext context) {
           if (now.all(Kind.BACKUP_RECIPIENT).isEmpty()) {
             throw Arguments.failedPrecondition(
                 "cannot create a backup, because there is no recipient to encrypt it for;"
-                    + " run swarmctl backup keygen, then swarmctl backup recipients add");
+                    + " run swarmctl backup keygen NAME, then swarmctl backup recipients add NAME NAME.pub");
           }
           return SettingsChanges.policy(
               now, policy -> policy.setBackupsAsked(now.backupsRequested() + 1));

@@ -120,7 +120,7 @@ record SavedZoneSender(
       if (!AutomaticPtrs.sources(zone).equals(AutomaticPtrs.sources(result))) {
         first.addWarnings(
             as
-                + " gets no automatic PTR records, because they depend on the zone name; see swarmctl zone ptr");
+                + " gets no automatic PTR records, because they depend on the zone name; see swarmctl zone ptr --help");
       }
       responses.sendBlocking(first.build());
       CanonicalZoneWriter.write(result, new PieceOutput(responses));

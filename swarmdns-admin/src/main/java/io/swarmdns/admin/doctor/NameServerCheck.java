@@ -76,7 +76,7 @@ final class NameServerCheck {
       list.add(
           Item.NAME_SERVERS,
           State.WARNING,
-          "the NS records of %s (%s) lead to no node and to no known secondary server; correct the names or their addresses, or declare these servers with swarmctl secondary add or swarmctl zone defaults --ns"
+          "the NS records of %s (%s) lead to no node and to no known secondary server; correct the names or their addresses, or declare these servers with swarmctl secondary add ADDRESS or swarmctl zone defaults --ns NAME"
               .formatted(zone, String.join(", ", names)),
           ShellCommand.of("swarmctl record set", zone, "@", "NS", "NAME..."));
       return;

@@ -65,7 +65,7 @@ final class BackupWarnings {
               ProblemKind.BACKUP_SIGNER_UNTESTED,
               "the nodes have signed backups with different keys, so a backup key may reject new backups",
               Remedy.clause(
-                  "run swarmctl backup drill with each backup key, and see swarmctl issuer repair --help if one fails")));
+                  "run swarmctl backup drill --key FILE with each backup key, and see swarmctl issuer repair --help if one fails")));
     }
     return warnings;
   }
@@ -90,7 +90,7 @@ final class BackupWarnings {
         new Problem(
                 ProblemKind.DRILL_FAILED,
                 "the last restore drill failed (" + cause + ")",
-                Remedy.sentence("Fix the cause, then run swarmctl backup drill again"))
+                Remedy.sentence("Fix the cause, then run swarmctl backup drill --key FILE again"))
             .reportedBy(drill.getNode())
             .since(drill.getTimeMillis()));
   }

@@ -181,11 +181,11 @@ public record KeyRepairHandler(AdminContext context, IssuerStore issuer) {
         BackupSigners.find(authority.issuing(), fingerprint)
             .orElseThrow(() ->
                 Arguments.failedPrecondition(
-                    "node %s does not have the signer that the backup key trusts; try the other primary nodes, or update the backup key with swarmctl backup keygen --from"
+                    "node %s does not have the signer that the backup key trusts; try the other primary nodes, or update the backup key with swarmctl backup keygen NAME --from FILE"
                         .formatted(context.node())));
     if (BackupSigners.isReplacement(context.clusterSettings(), authority.issuing(), key)) {
       throw Arguments.failedPrecondition(
-          "the backup key trusts a signer that is not the cluster's first; update it with swarmctl backup keygen --from, or see swarmctl issuer repair --help");
+          "the backup key trusts a signer that is not the cluster's first; update it with swarmctl backup keygen NAME --from FILE, or see swarmctl issuer repair --help");
     }
     context.changeIfNeeded(
         actor,

@@ -128,7 +128,7 @@ public record NodeHandler(
   private static String primaryRemovalAdvice(String name, boolean signs) {
     return name
         + " held the key that issues the cluster's certificates. If that key may"
-        + " be compromised, replace it with: swarmctl issuer replace"
+        + " be compromised, replace it with: swarmctl issuer replace --root-key FILE"
         + (signs
             ? ". The node also held the private DNSSEC keys of all signed zones. If they may be"
                 + " compromised, roll them over with: swarmctl dnssec roll ZONE. Until then, swarmctl"

@@ -21,7 +21,7 @@ final class DrillWarningTest {
     assertEquals(
         Optional.of(
             "at n1 since 1970-01-01T00:00:00Z: the last restore drill failed (no zstd)."
-                + " Fix the cause, then run swarmctl backup drill again"),
+                + " Fix the cause, then run swarmctl backup drill --key FILE again"),
         BackupWarnings.ofDrill(drill.setFailure("no zstd\n\tat Main.main").build())
             .map(ProblemMessages::toSentence));
   }

@@ -79,7 +79,7 @@ public enum ProblemKind {
       INFO,
       "cluster",
       "Placement groups have fewer voters than the cluster",
-      "Raise --copies with swarmctl group spread"),
+      "Add copies with swarmctl group spread GROUPS --copies N"),
   VOTE_HANDOVER(
       INFO, "kubernetes", "A node is handing over its votes", "Wait before you scale down"),
   ONE_REGION(
@@ -261,13 +261,13 @@ public enum ProblemKind {
       WARNING,
       "cluster",
       "The issuing certificate expires",
-      "Run swarmctl issuer replace with the root key",
+      "Run swarmctl issuer replace --root-key FILE",
       "SwarmdnsClusterCertificateExpires"),
   ISSUER_KEY(
       WARNING,
       "cluster",
       "A primary node lacks the issuing key",
-      "Start a primary node that has it, or run swarmctl issuer replace again"),
+      "Start a primary node that has it, or run swarmctl issuer replace --root-key FILE again"),
   ADMINISTRATOR_EXPIRY(
       WARNING,
       "cluster",
@@ -307,7 +307,7 @@ public enum ProblemKind {
       WARNING,
       "backup",
       "Backups are not set up",
-      "Run swarmctl backup setup",
+      "Run swarmctl backup setup NAME",
       "SwarmdnsBackupsNotSetUp"),
   BACKUP_FAILED(
       WARNING,
@@ -340,12 +340,12 @@ public enum ProblemKind {
       WARNING,
       "backup",
       "A backup key may reject new backups",
-      "Run swarmctl backup drill with each backup key"),
+      "Run swarmctl backup drill --key FILE with each backup key"),
   DRILL_FAILED(
       CRITICAL,
       "backup",
       "The last restore drill failed",
-      "Correct the cause, then run swarmctl backup drill"),
+      "Correct the cause, then run swarmctl backup drill --key FILE"),
   JOURNAL(
       WARNING,
       "backup",
@@ -356,7 +356,7 @@ public enum ProblemKind {
       CRITICAL,
       "backup",
       "Backups on a node are incomplete",
-      "Check them with swarmctl backup verify, and make a new backup with swarmctl backup now",
+      "Check them with swarmctl backup verify --key FILE VAULT, and make a new backup with swarmctl backup now",
       "SwarmdnsBackupLost"),
   VAULT_UNUSABLE(
       CRITICAL,
@@ -386,7 +386,7 @@ public enum ProblemKind {
       WARNING,
       "transfers",
       "A secondary zone cannot be refreshed",
-      "Fix the primary server and run swarmctl zone refresh, or detach the zone from its primary server with swarmctl zone release",
+      "Fix the primary server and run swarmctl zone refresh ZONE, or detach the zone from its primary server with swarmctl zone release ZONE",
       "SwarmdnsPrimaryFails"),
   SECONDARIES(
       WARNING,
@@ -424,7 +424,7 @@ public enum ProblemKind {
       WARNING,
       "signing",
       "A signed zone has no private keys",
-      "Import the keys with swarmctl dnssec import"),
+      "Import the keys with swarmctl dnssec import ZONE KEY-FILES"),
   GUARD_REFUSAL(
       WARNING,
       "guards",
@@ -452,7 +452,7 @@ public enum ProblemKind {
       WARNING,
       "zones",
       "Automatic PTR records are missing",
-      "Repeat swarmctl zone ptr with the address range"),
+      "Repeat swarmctl zone ptr ZONE --network NETWORK with the address range"),
 
   // Views
   PUBLIC_IN_PRIVATE_ZONE(
@@ -512,7 +512,7 @@ public enum ProblemKind {
       CRITICAL,
       "steering",
       "All targets of a pool are down",
-      "Answers use the next pool, or all targets if no pool is healthy. For the errors, run swarmctl explain with a steered name",
+      "Answers use the next pool, or all targets if no pool is healthy. For the errors, run swarmctl explain NAME with a steered name",
       "SwarmdnsAllTargetsDown"),
   NO_HEALTHY_TARGET(
       CRITICAL,
@@ -529,7 +529,7 @@ public enum ProblemKind {
       INFO,
       "steering",
       "A target's state is forced",
-      "Set the state to auto with swarmctl pool force"),
+      "Set the state to auto with swarmctl pool force POOL TARGET auto"),
   DRAIN(INFO, "steering", "A target is drained", "End the drain after the maintenance"),
   DRAIN_BYPASSED(
       WARNING,

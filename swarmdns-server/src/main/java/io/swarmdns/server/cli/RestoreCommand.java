@@ -317,7 +317,7 @@ public final class RestoreCommand implements Callable<Integer> {
       out.println(
           signers.isEmpty()
               ? "the existing backup recipients can decrypt the new cluster's backups with the same keys"
-              : "warning: a backup key may not trust the new cluster; run swarmctl backup drill with each key, and if it fails, update that key with swarmctl backup keygen --from");
+              : "warning: a backup key may not trust the new cluster; run swarmctl backup drill --key FILE with each key, and if it fails, update that key with swarmctl backup keygen NAME --from FILE");
     }
   }
 

@@ -136,7 +136,7 @@ final class BootstrapFiles {
           : Optional.of(
               place
                   + " holds backups of an earlier cluster; start that"
-                  + " cluster's nodes, or use swarmdnsd restore (with Helm: restore.enabled)");
+                  + " cluster's nodes, or use swarmdnsd restore --from VAULT --key FILE (with Helm: restore.enabled)");
     } catch (IOException e) {
       return Optional.of("cannot check " + place + " for earlier backups: " + FailureText.of(e));
     }

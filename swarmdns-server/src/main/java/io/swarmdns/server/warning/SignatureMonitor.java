@@ -203,7 +203,7 @@ public final class SignatureMonitor implements MetricSource {
             "Re-sign the zone on its primary server, and run ",
             ShellCommand.of("swarmctl zone refresh", zone))
         : Remedy.of(
-            "The cluster does not sign this zone: load a newly signed version, or import the private keys with swarmctl dnssec import");
+            "The cluster does not sign this zone: load a newly signed version, or import the private keys with swarmctl dnssec import ZONE KEY-FILES");
   }
 
   @Override

@@ -66,7 +66,8 @@ public final class ChangeWarnings {
                     "spf-removed",
                     after.id(),
                     change.owner() + ": this change removes the SPF record")
-                .setAdvice("to add a record and keep the existing ones, use swarmctl record add")
+                .setAdvice(
+                    "to add a record and keep the existing ones, use swarmctl record add ZONE NAME TYPE DATA")
                 .setOwner(change.owner().toString())
                 .setType("TXT")
                 .build())

@@ -73,7 +73,8 @@ record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
             "alias-family",
             "%s has its own %s records, so its ALIAS record supplies only the other address family"
                 .formatted(mark.owner(), type),
-            Remedy.clause("to replace one with the other, use swarmctl record set --replace"))
+            Remedy.clause(
+                "to replace one with the other, use swarmctl record set --replace ZONE NAME TYPE DATA"))
         .inZone(zone.id());
   }
 
@@ -188,7 +189,7 @@ record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
                 ProblemKind.PTR_RANGE,
                 "the name of %s does not state its address range, so automatic PTR records are missing"
                     .formatted(zone.id()),
-                Remedy.clause("repeat swarmctl zone ptr with --network NETWORK")));
+                Remedy.clause("repeat swarmctl zone ptr ZONE --network NETWORK")));
   }
 
   private static String andMore(List<DomainName> names) {

@@ -46,7 +46,7 @@ public final class ClusterRestore implements LogSnapshot {
   private static final int NAMES_SHOWN = 20;
   private static final String OLD_KEYS =
       "signed zones may be restored with older keys than the DS records in"
-          + " their parent zones refer to (check with swarmctl dnssec ds): ";
+          + " their parent zones refer to (check with swarmctl dnssec ds ZONE): ";
 
   private final List<GroupBackupReader> groups = new ArrayList<>();
 
@@ -381,7 +381,7 @@ public final class ClusterRestore implements LogSnapshot {
         omissions,
         "administrators",
         names(former, Kind.ADMIN),
-        "create them again with swarmctl admin create");
+        "create them again with swarmctl admin create NAME");
     omit(
         omissions,
         "nodes and their join tokens",
@@ -392,7 +392,7 @@ public final class ClusterRestore implements LogSnapshot {
         "placement groups",
         names(former, Kind.PLACED_GROUP),
         "all zones are now in group 0; redistribute them with"
-            + " swarmctl group spread and swarmctl zone move");
+            + " swarmctl group spread GROUPS and swarmctl zone move ZONE GROUP");
     omit(
         omissions,
         "links between zones and their zone files",

@@ -597,7 +597,7 @@ class ClusterRestoreTest {
           List.of(
               "deleted zones that are too old or too many to keep"
                   + " (old.): restore with --until to recover them",
-              "administrators (bob): create them again with swarmctl admin create"),
+              "administrators (bob): create them again with swarmctl admin create NAME"),
           backup.omissions());
     }
   }
