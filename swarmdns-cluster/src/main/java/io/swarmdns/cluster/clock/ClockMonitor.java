@@ -41,6 +41,10 @@ public final class ClockMonitor implements NodeClock, AutoCloseable {
   private long lastMonotonicMillis;
   private long expectedMillis;
   private long probationMillis;
+
+  /// The cluster's last trusted time, as an offset from the monotonic clock.
+  private OptionalLong confirmedOffsetMillis = OptionalLong.empty();
+
   private ClockSkew.Agreement agreement = ClockSkew.Agreement.AGREES;
   private boolean hasStepped;
   private boolean isNew;
@@ -111,10 +115,22 @@ public final class ClockMonitor implements NodeClock, AutoCloseable {
       probationMillis += elapsed;
     }
     lastMillis = now;
-    if (isNear(now, expectedMillis) || probationMillis >= PROBATION.toMillis()) {
-      expectedMillis = now;
-      probationMillis = 0;
+    if (probationMillis >= PROBATION.toMillis()) {
+      confirmedOffsetMillis = OptionalLong.empty(); // A return to that time is now a step.
+      trust(now);
+    } else if (isNear(now, expectedMillis) || isConfirmed(now)) {
+      trust(now);
     }
+  }
+
+  private void trust(long millis) {
+    expectedMillis = millis;
+    probationMillis = 0;
+  }
+
+  private boolean isConfirmed(long millis) {
+    return confirmedOffsetMillis.isPresent()
+        && isNear(millis, lastMonotonicMillis + confirmedOffsetMillis.getAsLong());
   }
 
   private static boolean isNear(long millis, long otherMillis) {
@@ -126,8 +142,9 @@ public final class ClockMonitor implements NodeClock, AutoCloseable {
     agreement = next;
   }
 
-  /// Ends the doubt after a step or a downtime, if the clock agrees with a recent trusted time. A
-  /// new or restored node has no saved reading, and therefore expects that time.
+  /// Ends the doubt after a step or a downtime, if the clock agrees with a recent trusted time, now
+  /// or after a later correction. A new or restored node has no saved reading, and therefore
+  /// expects that time.
   public synchronized void confirm(long trustedMillis) {
     update();
     if (isNear(lastMillis, trustedMillis)) {
@@ -137,6 +154,11 @@ public final class ClockMonitor implements NodeClock, AutoCloseable {
       probationMillis = 0;
     }
     isNew = false;
+    // After a long time without a leader, the stored time is outdated and confirms no later step.
+    confirmedOffsetMillis =
+        trustedMillis < expectedMillis - STEP_MAX.toMillis()
+            ? OptionalLong.empty()
+            : OptionalLong.of(trustedMillis - lastMonotonicMillis);
   }
 
   @Override

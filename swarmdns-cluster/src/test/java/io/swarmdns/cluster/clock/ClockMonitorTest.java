@@ -14,6 +14,8 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ClockMonitorTest {
   private static final Duration YEAR = Duration.ofDays(365);
@@ -96,6 +98,48 @@ class ClockMonitorTest {
     assertTrue(clock.isInDoubt());
     clock.confirm(calendar.toEpochMilli());
     assertFalse(clock.isInDoubt());
+  }
+
+  /// The machine boots with the time of its shutdown, or with a clock that has been reset.
+  @ParameterizedTest
+  @ValueSource(strings = {"2027-01-01T00:00:00Z", "1970-01-01T00:00:00Z"})
+  void aClockThatIsCorrectedAfterTheBootAgreesWithTheClustersTime(Instant bootTime) {
+    start().close();
+    var clusterTime = calendar.plus(Duration.ofDays(3));
+    calendar = bootTime;
+    var clock = start();
+    clock.confirm(clusterTime.minus(Duration.ofMinutes(29)).toEpochMilli());
+    run(Duration.ofHours(2));
+
+    calendar = clusterTime.plus(YEAR);
+    assertTrue(clock.isInDoubt());
+    calendar = clusterTime.plus(Duration.ofHours(2));
+    assertFalse(clock.isInDoubt());
+    clock.setAgreement(ClockSkew.Agreement.OUTVOTED);
+    assertTrue(clock.isInDoubt());
+  }
+
+  @Test
+  void anOutdatedClusterTimeConfirmsNoStepBack() {
+    start().close();
+    var clock = start();
+    var outdated = calendar.minus(Duration.ofDays(3));
+    clock.confirm(outdated.toEpochMilli());
+    calendar = outdated;
+    assertTrue(clock.isInDoubt());
+  }
+
+  @Test
+  void theTimeBeforeADowntimeConfirmsNoStepBackAfterTheProbation() {
+    start().close();
+    long beforeMillis = calendar.toEpochMilli();
+    calendar = calendar.plus(YEAR);
+    var clock = start();
+    clock.confirm(beforeMillis);
+    run(ClockMonitor.PROBATION);
+    assertFalse(clock.isInDoubt());
+    calendar = calendar.minus(YEAR);
+    assertTrue(clock.isInDoubt());
   }
 
   @Test
