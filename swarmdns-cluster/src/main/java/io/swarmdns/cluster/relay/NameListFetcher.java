@@ -146,17 +146,32 @@ public final class NameListFetcher {
         "cannot fetch the names of the flooded zone {}, so new names share the rate limit"
             + " of the flood: {}",
         id,
-        String.valueOf(failure.asException().getMessage()));
+        reason(failure));
     return failure.getCode() == Status.Code.OUT_OF_RANGE ? OVERSIZED_DELAY : REFRESH_MIN;
   }
 
-  private void fetch(Channel holder, ZoneId zone, Flood flood) {
+  /// A holder reports only that the zone exceeds the requested size, which depends on the memory
+  /// that is left.
+  String reason(Status failure) {
+    if (failure.getCode() != Status.Code.OUT_OF_RANGE) {
+      return String.valueOf(failure.asException().getMessage());
+    }
+    return usedBytes > bytesMax / 2
+        ? "the current name lists leave memory for only " + namesMax() + " more names"
+        : "the zone exceeds the limit of " + namesMax() + " names";
+  }
+
+  private int namesMax() {
     long freeBytes = Math.min(bytesMax / 2, bytesMax - usedBytes) - OVERHEAD_BYTES;
+    return (int) Math.max(0, freeBytes / NameList.BYTES_PER_NAME);
+  }
+
+  private void fetch(Channel holder, ZoneId zone, Flood flood) {
     var request =
         NameListRequest.newBuilder()
             .setZone(zone.toString())
             .setSeed(served.hasher().seed())
-            .setNamesMax((int) Math.max(0, freeBytes / NameList.BYTES_PER_NAME));
+            .setNamesMax(namesMax());
     flood.serial.ifPresent(request::setKnownSerial);
     // Closing the context ends the call if this node stops reading it.
     try (var call = Context.current().withCancellation()) {
@@ -187,11 +202,12 @@ public final class NameListFetcher {
   }
 
   private static void addEntries(NameListPiece piece, NameList list) {
-    for (int i = 0; i < piece.getEntriesCount(); i++) {
-      if (list.isComplete()) {
-        throw invalid("the name list has more entries than announced");
+    try {
+      for (int i = 0; i < piece.getEntriesCount(); i++) {
+        list.add(piece.getEntries(i));
       }
-      list.add(piece.getEntries(i));
+    } catch (IllegalStateException e) {
+      throw invalid(String.valueOf(e.getMessage()));
     }
   }
 

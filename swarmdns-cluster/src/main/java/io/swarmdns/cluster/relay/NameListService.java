@@ -36,6 +36,9 @@ public final class NameListService extends NameListsGrpc.NameListsImplBase {
   private static final int PIECE_NAMES = 8_192;
   private static final Duration WAIT_MAX = Duration.ofSeconds(10);
 
+  /// A requester that reads nothing for this time loses its turn until it reads again.
+  private static final Duration STALL_MAX = Duration.ofMillis(500);
+
   private final ServedZones served;
   private final Semaphore sending = new Semaphore(1, /* fair= */ true);
 
@@ -97,7 +100,10 @@ public final class NameListService extends NameListsGrpc.NameListsImplBase {
       }
       pieces.complete();
     } finally {
-      resumeNanos = System.nanoTime() + (CALL_NAMES + names) * PAUSE_NANOS_PER_NAME;
+      // Another list may have started a pause while this requester was stalled.
+      long nowNanos = System.nanoTime();
+      long unusedPauseNanos = Math.max(0, resumeNanos - nowNanos);
+      resumeNanos = nowNanos + unusedPauseNanos + (CALL_NAMES + names) * PAUSE_NANOS_PER_NAME;
     }
   }
 
@@ -116,7 +122,7 @@ public final class NameListService extends NameListsGrpc.NameListsImplBase {
     return !OwnerNode.has(node, OwnerNode.OCCLUDED | OwnerNode.NSEC3_ONLY);
   }
 
-  private static void sendEntries(
+  private void sendEntries(
       ZoneVersion zone, int names, NameHash hasher, ResponseStream<NameListPiece> pieces)
       throws InterruptedException {
     byte[] origin = zone.origin().wire();
@@ -127,11 +133,25 @@ public final class NameListService extends NameListsGrpc.NameListsImplBase {
         piece.addEntries(entry(node, origin, hasher));
       }
       if (piece.getEntriesCount() == PIECE_NAMES) {
-        pieces.sendBlocking(piece.build());
+        sendPiece(piece.build(), pieces);
         piece.clear();
       }
     }
-    pieces.sendBlocking(piece.build());
+    sendPiece(piece.build(), pieces);
+  }
+
+  /// The caller has a permit of [#sending], and has it again when this method ends.
+  private void sendPiece(NameListPiece piece, ResponseStream<NameListPiece> pieces)
+      throws InterruptedException {
+    if (pieces.trySend(piece, STALL_MAX)) {
+      return;
+    }
+    sending.release();
+    try {
+      pieces.sendBlocking(piece);
+    } finally {
+      sending.acquireUninterruptibly();
+    }
   }
 
   private static long entry(long node, byte[] origin, NameHash hasher) {

@@ -4,7 +4,6 @@ import io.grpc.BindableService;
 import io.swarmdns.cluster.status.RelayMetrics;
 import io.swarmdns.peer.identity.ClusterTrust;
 import io.swarmdns.routing.pheromone.LoopUtilization;
-import io.swarmdns.routing.relay.ClientQuery;
 import io.swarmdns.routing.relay.LocalCopies;
 import io.swarmdns.routing.relay.PeerPheromone;
 import io.swarmdns.routing.relay.PeerRoutes;
@@ -118,20 +117,9 @@ public final class RelayEndpoints implements Relay, AutoCloseable {
 
   @Override
   public void relay(int group, DeferredQuery exchange) {
-    var client = exchange.client();
     var query =
-        new ClientQuery(
-            exchange.query(),
-            client.high(),
-            client.low(),
-            client.port(),
-            RelayedQueryResponder.transport(client),
-            exchange.isProven(),
-            region,
-            client.localHigh(),
-            client.localLow(),
-            exchange.view(),
-            client.options());
+        RelayedQueryResponder.clientQuery(
+            exchange.query(), exchange.client(), exchange.isProven(), region, exchange.view());
     outbound.relay(group, query, exchange);
   }
 

@@ -123,19 +123,8 @@ public final class RelayedQueryResponder implements RelayedQueryHandler, AutoClo
   /// @return the response, or empty if none should be sent
   public synchronized Optional<byte[]> answer(
       byte[] message, ClientAddress client, Optional<DomainName> key) {
-    var query =
-        new ClientQuery(
-            message,
-            client.high(),
-            client.low(),
-            client.port(),
-            transport(client),
-            client.transport() != Transport.UDP,
-            client.region(),
-            client.localHigh(),
-            client.localLow(),
-            Optional.empty(),
-            client.options());
+    boolean isProven = client.transport() != Transport.UDP;
+    var query = clientQuery(message, client, isProven, client.region(), Optional.empty());
     var outcomes =
         answer(List.of(query), access.andThen(batch -> key.ifPresent(batch::signedWith)));
     return outcomes.getFirst() instanceof Outcome.Answer(byte[] answer, _)
@@ -143,7 +132,27 @@ public final class RelayedQueryResponder implements RelayedQueryHandler, AutoClo
         : Optional.empty();
   }
 
-  static ClientQuery.Transport transport(ClientAddress client) {
+  static ClientQuery clientQuery(
+      byte[] message,
+      ClientAddress client,
+      boolean isProven,
+      String region,
+      Optional<String> view) {
+    return new ClientQuery(
+        message,
+        client.high(),
+        client.low(),
+        client.port(),
+        transport(client),
+        isProven,
+        region,
+        client.localHigh(),
+        client.localLow(),
+        view,
+        client.options());
+  }
+
+  private static ClientQuery.Transport transport(ClientAddress client) {
     return switch (client.transport()) {
       case UDP -> ClientQuery.Transport.UDP;
       case TCP -> ClientQuery.Transport.TCP;

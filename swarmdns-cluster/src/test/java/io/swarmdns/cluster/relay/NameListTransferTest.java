@@ -10,6 +10,7 @@ import io.grpc.BindableService;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
+import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
@@ -219,6 +220,28 @@ class NameListTransferTest {
     assertEquals("POSITIVE 0", predictedAccount(Name.fromString("h299999.a.test."), Type.A));
   }
 
+  @Test
+  void aRequesterThatStopsReadingDelaysNoOtherListAndCanResume() throws IOException {
+    load(ZONE, 1, hosts(300_000));
+    load(OTHER, 1, "");
+    var address =
+        new InetSocketAddress(InetAddress.getLoopbackAddress(), servers.getFirst().getPort());
+    var channel =
+        NettyChannelBuilder.forAddress(address).usePlaintext().flowControlWindow(65_535).build();
+    holders.add(channel);
+    var request = NameListRequest.newBuilder().setZone(ZONE.toString()).setNamesMax(400_000);
+    var stalled = NameListsGrpc.newBlockingStub(channel).list(request.build());
+    var first = stalled.next();
+
+    assertNotNull(flood(OTHER));
+
+    int entries = first.getEntriesCount();
+    while (stalled.hasNext()) {
+      entries += stalled.next().getEntriesCount();
+    }
+    assertEquals(first.getNames(), entries);
+  }
+
   /// Nodes of different versions must compute the same entry.
   @Test
   void theEncodingOfAnEntryIsStable() {
@@ -246,6 +269,9 @@ class NameListTransferTest {
     assertNotNull(flood(ZONE));
     assertNotNull(flood(OTHER));
     assertNull(flood(THIRD), "beyond the total");
+    assertEquals(
+        "the current name lists leave memory for only 1536 more names",
+        fetcher.reason(Status.OUT_OF_RANGE));
     assertNotNull(floodAfter(NameListFetcher.KEPT_AFTER_FLOOD, OTHER));
     assertNotNull(relaying.floodedZones().names(ZONE));
     assertNotNull(floodAfter(Duration.ofSeconds(1), THIRD));
@@ -257,6 +283,7 @@ class NameListTransferTest {
   void aZoneBeyondHalfOfTheMemoryIsRequestedOnlyOnceAMinute() throws IOException {
     load(ZONE, 1, hosts(11_000));
     assertNull(flood(ZONE));
+    assertEquals("the zone exceeds the limit of 10790 names", fetcher.reason(Status.OUT_OF_RANGE));
     assertNull(floodAfter(NameListFetcher.OVERSIZED_DELAY.minusSeconds(1), ZONE));
     assertEquals(1, attempts);
     assertNull(floodAfter(Duration.ofSeconds(1), ZONE));

@@ -83,21 +83,28 @@ public final class ResponseStream<T> {
   /// @throws io.grpc.StatusRuntimeException if the call has ended, or the client reads nothing for
   ///   one minute
   public void sendBlocking(T message) throws InterruptedException {
-    long deadline = System.nanoTime() + STALL_TIMEOUT_MILLIS * 1_000_000;
-    synchronized (this) {
-      while (!isReady()) {
-        if (isClosed()) {
-          throw GrpcError.of(Status.CANCELLED, "the client cancelled the call or disconnected");
-        }
-        if (System.nanoTime() - deadline > 0) {
-          throw GrpcError.of(
-              Status.DEADLINE_EXCEEDED,
-              "timeout: the client read no response data for " + STALL_TIMEOUT_MILLIS + " ms");
-        }
-        wait(POLL_MILLIS);
-      }
-      send(message);
+    if (!trySend(message, Duration.ofMillis(STALL_TIMEOUT_MILLIS))) {
+      throw GrpcError.of(
+          Status.DEADLINE_EXCEEDED,
+          "timeout: the client read no response data for " + STALL_TIMEOUT_MILLIS + " ms");
     }
+  }
+
+  /// Like [#sendBlocking], but returns false if the message could not be sent within the timeout.
+  public synchronized boolean trySend(T message, Duration timeout) throws InterruptedException {
+    long deadlineNanos = System.nanoTime() + timeout.toNanos();
+    while (!isReady()) {
+      if (isClosed()) {
+        throw GrpcError.of(Status.CANCELLED, "the client cancelled the call or disconnected");
+      }
+      long leftNanos = deadlineNanos - System.nanoTime();
+      if (leftNanos <= 0) {
+        return false;
+      }
+      wait(Math.clamp(leftNanos / 1_000_000, 1, POLL_MILLIS));
+    }
+    send(message);
+    return true;
   }
 
   /// Completes the call successfully.

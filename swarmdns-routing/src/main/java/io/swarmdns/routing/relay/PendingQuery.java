@@ -130,7 +130,12 @@ final class PendingQuery {
 
   /// Returns whether a retry over TCP would serve the client better than any other failure.
   boolean shouldBeShed() {
-    return hasMetOverload && !query.isProven() && !hasLocalAnswer();
+    return hasMetOverload && isSheddable(query, reply);
+  }
+
+  /// Returns whether a query that meets an overload is shed instead of failed.
+  static boolean isSheddable(ClientQuery query, RelayReply reply) {
+    return !query.isProven() && !reply.hasLocalAnswer();
   }
 
   /// Returns whether the query is still pending but has no outstanding attempt.

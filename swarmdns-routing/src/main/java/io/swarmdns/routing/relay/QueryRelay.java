@@ -167,10 +167,10 @@ public final class QueryRelay implements PeerRoutes, AutoCloseable {
       pendingBytes.addAndGet(-bytes);
       counters.refused().increment();
       counters.failed().increment();
-      if (query.isProven() || reply.hasLocalAnswer()) {
-        reply.failed();
-      } else {
+      if (PendingQuery.isSheddable(query, reply)) {
         reply.shed();
+      } else {
+        reply.failed();
       }
       return;
     }

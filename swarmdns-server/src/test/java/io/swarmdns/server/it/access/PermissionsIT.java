@@ -37,6 +37,8 @@ import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.EnrolmentGrpc;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.ImportRequest;
+import io.swarmdns.proto.NameListRequest;
+import io.swarmdns.proto.NameListsGrpc;
 import io.swarmdns.proto.NodeRequest;
 import io.swarmdns.proto.PeerGrpc;
 import io.swarmdns.proto.PoolSpec;
@@ -265,6 +267,8 @@ class PermissionsIT {
       assertTrue(
           Files.readString(MANUAL).contains(tables),
           () -> "the manual must contain these tables:\n\n" + tables);
+      assertTrue(mayFetchNameList(primary, backup));
+      assertFalse(mayFetchNameList(primary, witness));
     } finally {
       for (var closing : open) {
         closing.close();
@@ -524,6 +528,12 @@ class PermissionsIT {
     var own = change.setRequestId(requestId()).addSet(files).build();
     assertTrue(AccessProbe.call(channel, PeerGrpc.getChangeSettingsMethod(), own).isAllowed());
     return others.isAllowed() ? YES : "about itself";
+  }
+
+  private boolean mayFetchNameList(TestNode holder, TestNode requester) throws Exception {
+    var channel = channels(identity(requester)).toAnyNode(port(holder, 1));
+    var request = NameListRequest.newBuilder().setZone(OWN_ZONE).build();
+    return AccessProbe.call(channel, NameListsGrpc.getListMethod(), request).isAllowed();
   }
 
   /// Probes the log port by requesting a vote in a Raft group that does not exist.

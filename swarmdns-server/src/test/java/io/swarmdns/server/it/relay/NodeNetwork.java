@@ -38,7 +38,7 @@ final class NodeNetwork implements AutoCloseable {
   private final Map<TestNode, Member> members = new HashMap<>();
   private final List<DelayProxy> proxies = new ArrayList<>();
 
-  /// @param addresses the node's own address, and that of its proxy if it has one
+  /// @param addresses the node's address, followed by the address of its delay proxy, if any
   private record Member(NetworkNamespace namespace, List<String> addresses) {}
 
   NodeNetwork() throws Exception {
