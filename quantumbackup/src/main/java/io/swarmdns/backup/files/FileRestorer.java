@@ -2,11 +2,13 @@ package io.swarmdns.backup.files;
 
 import com.google.protobuf.CodedOutputStream;
 import io.swarmdns.backup.archive.ArchiveReader;
+import io.swarmdns.backup.vault.FileStatus;
 import io.swarmdns.proto.ArchivedStream;
 import io.swarmdns.proto.FileHead;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
@@ -109,7 +111,7 @@ public final class FileRestorer {
   }
 
   private static void copy(InputStream in, long size, Path target) throws IOException {
-    if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
+    if (FileStatus.of(target, LinkOption.NOFOLLOW_LINKS).isPresent()) {
       in.skipNBytes(size); // older versions could save a file twice
       return;
     }
@@ -124,7 +126,7 @@ public final class FileRestorer {
         if (count < 0) {
           throw new EOFException("the backup is truncated in the middle of " + target);
         }
-        var bytes = java.nio.ByteBuffer.wrap(buffer, 0, count);
+        var bytes = ByteBuffer.wrap(buffer, 0, count);
         while (bytes.hasRemaining()) {
           out.write(bytes);
         }

@@ -104,6 +104,17 @@ public final class FileSaver {
         .setModifiedMillis(attributes.lastModifiedTime().toMillis());
   }
 
+  /// Returns whether a file may have been modified while it was being read.
+  static boolean mayHaveChanged(Path file, long modifiedMillis) {
+    try {
+      return head(file).getModifiedMillis() != modifiedMillis;
+    } catch (NoSuchFileException _) {
+      return false; // The file was deleted, but it was read completely.
+    } catch (IOException _) {
+      return true;
+    }
+  }
+
   private static FileHead.Builder newHead() {
     return FileHead.newBuilder().setMode("rw-------").setModifiedMillis(System.currentTimeMillis());
   }
@@ -241,17 +252,9 @@ public final class FileSaver {
         var failure = copy(in);
         if (failure.isPresent()) {
           omitRest(name, name, Omission.reason(failure.get()));
-        } else if (hasChanged(file, head)) {
+        } else if (mayHaveChanged(file, head.getModifiedMillis())) {
           omissions.changed(name);
         }
-      }
-    }
-
-    private boolean hasChanged(Path file, FileHead.Builder before) {
-      try {
-        return head(file).getModifiedMillis() != before.getModifiedMillis();
-      } catch (IOException e) {
-        return false; // the file was deleted, but it was read completely
       }
     }
   }

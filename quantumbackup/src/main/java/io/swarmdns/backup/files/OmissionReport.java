@@ -26,7 +26,7 @@ final class OmissionReport {
     }
   }
 
-  /// Records that a file was modified while it was being read.
+  /// Records that a file may have been modified while it was being read.
   void changed(String path) {
     if (changed.size() < LISTED_MAX) {
       changed.add(path);

@@ -84,7 +84,7 @@ final class ExclusiveRename {
       try (var channel =
           FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
         lock(channel);
-        if (Files.exists(name)) {
+        if (FileStatus.exists(name)) {
           return false;
         }
         Files.move(file, name, StandardCopyOption.ATOMIC_MOVE);

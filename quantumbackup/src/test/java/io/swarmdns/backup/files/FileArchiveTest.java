@@ -260,4 +260,11 @@ class FileArchiveTest {
     Files.createFile(restored.resolve("mine"));
     assertThrows(IOException.class, () -> saveAndRestore(source.toString()));
   }
+
+  @Test
+  void aFileCountsAsChangedIfItsStatusCannotBeRead(@TempDir Path files) throws IOException {
+    var loop = Files.createSymbolicLink(files.resolve("loop"), Path.of("loop"));
+    assertTrue(FileSaver.mayHaveChanged(loop.resolve("file"), 0));
+    assertFalse(FileSaver.mayHaveChanged(files.resolve("deleted"), 0));
+  }
 }

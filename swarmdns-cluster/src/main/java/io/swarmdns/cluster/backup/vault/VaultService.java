@@ -18,6 +18,7 @@ import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.proto.VaultGrpc;
 import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -92,12 +93,19 @@ public final class VaultService extends VaultGrpc.VaultImplBase {
       }
       var lacking = ObjectNames.newBuilder();
       for (String name : request.getNamesList()) {
-        if (ObjectName.parse(name).filter(vault::has).isEmpty()) {
+        var object = ObjectName.parse(name);
+        if (object.isEmpty() || !vault.has(object.get())) {
           lacking.addNames(name);
         }
       }
       observer.onNext(lacking.build());
       observer.onCompleted();
+    } catch (UncheckedIOException e) {
+      LOG.warn("cannot check which backup objects this node has: {}", ExceptionText.of(e));
+      observer.onError(
+          GrpcError.of(
+              Status.INTERNAL,
+              "cannot check which backup objects the vault has; see the log of the node that holds the vault"));
     } catch (RuntimeException e) {
       observer.onError(e);
     }
@@ -286,8 +294,9 @@ public final class VaultService extends VaultGrpc.VaultImplBase {
     private void requireSigned(DirectoryVault.Draft written, ObjectName as) throws IOException {
       var keys = signer.get();
       if (as.hash().isEmpty() && keys.isPresent() && written.size() <= SIGNED_BYTES_MAX) {
+        byte[] content = written.content(); // A disk error here is no fault of the sender.
         try {
-          StoredContents.check(as, written.content(), keys.get());
+          StoredContents.check(as, content, keys.get());
         } catch (IOException e) {
           throw GrpcError.of(
               Status.INVALID_ARGUMENT,
@@ -302,7 +311,7 @@ public final class VaultService extends VaultGrpc.VaultImplBase {
 
     private void fail(Exception failure) {
       end();
-      if (failure instanceof IOException) {
+      if (failure instanceof IOException || failure instanceof UncheckedIOException) {
         LOG.warn("cannot store a backup object from another node: {}", ExceptionText.of(failure));
         var status =
             switch (failure) {
