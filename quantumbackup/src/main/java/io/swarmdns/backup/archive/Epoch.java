@@ -22,7 +22,7 @@ import java.util.List;
 /// @param id the epoch's ID, 16 bytes
 /// @param key the encryption key, 32 bytes
 public record Epoch(ByteString swarm, ByteString id, ByteString key) {
-  private static final int ID_BYTES = 16;
+  static final int ID_BYTES = 16;
   private static final int KEY_BYTES = 32;
   private static final int STORED_BYTES_MAX = 1 << 20;
 
@@ -104,9 +104,7 @@ public record Epoch(ByteString swarm, ByteString id, ByteString key) {
         .unwrap(keys, sealed.context())
         .filter(key -> key.length == KEY_BYTES)
         .map(key -> new Epoch(swarm, id, ByteString.copyFrom(key)))
-        .orElseThrow(() ->
-            new IOException(
-                "this key cannot decrypt the backup: the backup was encrypted for other recipients"));
+        .orElseThrow(OtherRecipientsException::new);
   }
 
   /// Verifies that the bytes are the epoch key object with this name, signed by this signer.

@@ -3,7 +3,9 @@ package io.swarmdns.backup.archive;
 import com.google.protobuf.ByteString;
 import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.vault.Vault;
+import io.swarmdns.system.Internal;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -12,6 +14,7 @@ public final class EpochKeys {
   private final ByteString cluster;
   private final Map<ByteString, Epoch> opened = new HashMap<>();
   private final Source more;
+  private boolean hasMetOtherRecipients;
 
   private interface Source {
     Epoch open(ByteString epoch) throws IOException;
@@ -48,13 +51,29 @@ public final class EpochKeys {
     return cluster;
   }
 
+  /// Returns the epochs that have been opened so far.
+  Collection<Epoch> opened() {
+    return opened.values();
+  }
+
+  /// Returns whether a requested key was intact, but not wrapped for this recipient.
+  @Internal
+  public boolean hasMetOtherRecipients() {
+    return hasMetOtherRecipients;
+  }
+
   /// Returns the key of an epoch.
   ///
   /// @throws IOException if the key is missing or was not wrapped for this recipient
   public Epoch open(ByteString epoch) throws IOException {
     var known = opened.get(epoch);
     if (known == null) {
-      known = more.open(epoch);
+      try {
+        known = more.open(epoch);
+      } catch (OtherRecipientsException e) {
+        hasMetOtherRecipients = true;
+        throw e;
+      }
       opened.put(epoch, known);
     }
     return known;

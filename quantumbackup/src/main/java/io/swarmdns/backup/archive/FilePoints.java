@@ -11,9 +11,13 @@ import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.proto.BackupPoint;
 import io.swarmdns.proto.SignedPoint;
 import io.swarmdns.proto.SignerKeys;
+import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 
 /// Creates and reads the restore points for backups of a node's own files.
@@ -86,21 +90,43 @@ public final class FilePoints {
   /// @throws IOException if the newest candidate fails verification; older ones are not tried
   public static Optional<BackupPoint> newest(
       Vault vault, String node, long untilMillis, SignerKeys signer) throws IOException {
+    var refused = new ArrayList<String>();
+    var point = newest(vault, node, untilMillis, signer, refused);
+    if (!refused.isEmpty()) {
+      throw new IOException(refused.getFirst());
+    }
+    return point;
+  }
+
+  /// Returns the newest intact restore point of a node's files.
+  ///
+  /// @param refused receives a message for each newer restore point that is damaged or unreadable
+  @Internal
+  public static Optional<BackupPoint> newest(
+      Vault vault, String node, long untilMillis, SignerKeys signer, List<String> refused)
+      throws IOException {
     for (var name : vault.list(ObjectName.files(node)).reversed()) {
-      byte[] bytes = vault.read(name, ObjectName.POINT_BYTES_MAX);
-      if (claimedMillis(name, bytes) <= untilMillis) {
-        return Optional.of(check(name, bytes, signer));
+      try {
+        var point = read(vault, name, signer);
+        if (point.isPresent() && PointDates.of(point.get()).calendarMillis(name) <= untilMillis) {
+          return point;
+        }
+      } catch (IOException e) {
+        if (PointDates.NONE.calendarMillis(name) <= untilMillis) {
+          refused.add(name + ": " + ExceptionText.of(e));
+        }
       }
     }
     return Optional.empty();
   }
 
-  private static long claimedMillis(ObjectName name, byte[] bytes) {
-    try {
-      return new StoredContents().dates(bytes).calendarMillis(name);
-    } catch (IOException _) {
-      return PointDates.NONE.calendarMillis(name);
-    }
+  /// Reads and verifies a restore point. The result is empty if it belongs to another cluster.
+  static Optional<BackupPoint> read(Vault vault, ObjectName name, SignerKeys signer)
+      throws IOException {
+    byte[] bytes = vault.read(name, ObjectName.POINT_BYTES_MAX);
+    return ClusterClaims.isForeign(name, bytes, signer)
+        ? Optional.empty()
+        : Optional.of(check(name, bytes, signer));
   }
 
   /// Opens the archive of a restore point.

@@ -12,7 +12,6 @@ import io.swarmdns.proto.Lineage;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.system.Internal;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -29,6 +28,8 @@ import java.util.stream.Collectors;
 /// @param points the selected branch's verified restore points, newest first; can be empty
 /// @param journal reads the selected branch's journal
 /// @param selection the branch IDs that the operator has given for this group
+/// @param unusablePoints the damaged or unreadable restore points that are newer than all intact
+///   ones, oldest first
 @Internal
 public record GroupHistory(
     int group,
@@ -36,7 +37,8 @@ public record GroupHistory(
     List<Branch> branches,
     List<BackupPoint> points,
     JournalReader journal,
-    List<String> selection) {
+    List<String> selection,
+    List<ObjectName> unusablePoints) {
   /// Selects a history for each placement group that has a restore point.
   ///
   /// @param ids the branches that the operator has selected; empty to use the preferred ones
@@ -69,9 +71,11 @@ public record GroupHistory(
   public static SortedMap<Integer, GroupHistory> read(
       Vault vault, SignerKeys signer, List<String> ids, List<String> refused) throws IOException {
     var histories = new TreeMap<Integer, GroupHistory>();
+    var unusable = new TreeMap<ObjectName, String>();
     var byGroup =
-        Points.signedBy(signer, vault, refused).stream()
+        Points.signedBy(signer, vault, ObjectName.POINTS, unusable).stream()
             .collect(Collectors.groupingBy(BackupPoint::getGroup));
+    refused.addAll(unusable.values());
     for (var entry : byGroup.entrySet()) {
       int group = entry.getKey();
       var selection = ids.stream().filter(id -> id.startsWith(group + "-")).toList();
@@ -85,6 +89,11 @@ public record GroupHistory(
           entry.getValue().stream().collect(Collectors.toMap(Points::name, point -> point));
       var points =
           branch.points().stream().map(name -> Objects.requireNonNull(byName.get(name))).toList();
+      var newest = Points.name(entry.getValue().getLast());
+      var newer =
+          unusable.tailMap(newest).keySet().stream()
+              .filter(name -> name.owner().equals(newest.owner()))
+              .toList();
       histories.put(
           group,
           new GroupHistory(
@@ -93,7 +102,8 @@ public record GroupHistory(
               branches,
               points,
               new JournalReader(vault, branch.segments(), signer),
-              selection));
+              selection,
+              newer));
     }
     return histories;
   }
@@ -104,7 +114,7 @@ public record GroupHistory(
     return branches(
         vault,
         group,
-        Points.signedBy(signer, vault, ObjectName.points(group), new ArrayList<>()),
+        Points.signedBy(signer, vault, ObjectName.points(group), new TreeMap<>()),
         signer);
   }
 
@@ -212,7 +222,9 @@ public record GroupHistory(
         break;
       }
     }
-    epochs.addAll(Journal.epochs(journal.vault(), List.copyOf(segments)));
+    for (var name : segments) {
+      journal.epoch(name).ifPresent(epochs::add);
+    }
     return epochs;
   }
 
@@ -224,6 +236,7 @@ public record GroupHistory(
         branches,
         points.stream().filter(point -> !objects.contains(Points.name(point))).toList(),
         new JournalReader(journal.vault(), segments, journal.signer()),
-        selection);
+        selection,
+        unusablePoints);
   }
 }

@@ -4,19 +4,24 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.Vault;
-import io.swarmdns.proto.BackupPoint;
 import io.swarmdns.proto.EpochKey;
 import io.swarmdns.proto.SignedPoint;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.proto.Succession;
+import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -29,6 +34,9 @@ public final class Heirs {
   private static final String HMAC = "HmacSHA384";
   private static final String LABEL = "swarmdns backup succession 1\n";
   private static final int KEY_BYTES_MAX = 1 << 20;
+
+  static final String SIGNER_ADVICE =
+      "add --signer FINGERPRINT with that cluster's backup signer, which swarmctl backup recipients add and swarmctl issuer show print";
 
   private Heirs() {}
 
@@ -46,6 +54,23 @@ public final class Heirs {
         .build();
   }
 
+  /// Creates one proof for each set of recipients among the epochs that a restore has opened. A
+  /// recipient who was added after the restore point can decrypt only the journal's epochs.
+  @Internal
+  public static List<Succession> proveForAll(Vault vault, EpochKeys keys, SignerKeys next)
+      throws IOException {
+    var proofs = new LinkedHashMap<Set<ByteString>, Succession>();
+    for (var epoch : keys.opened()) {
+      var succession = prove(vault, epoch, next);
+      var recipients = new HashSet<ByteString>();
+      for (var key : EpochKey.parseFrom(succession.getFormer().getPoint()).getKeysList()) {
+        recipients.add(key.getRecipient());
+      }
+      proofs.putIfAbsent(recipients, succession);
+    }
+    return List.copyOf(proofs.values());
+  }
+
   private static byte[] proof(Epoch epoch, ByteString next) {
     try {
       var mac = Mac.getInstance(HMAC);
@@ -61,49 +86,96 @@ public final class Heirs {
   /// was created comes first, and each heir follows its predecessor.
   ///
   /// @param vaults the vaults to search for backups of these clusters
+  /// @throws IOException if an epoch key cannot be read
   public static List<BackupIdentity> of(List<? extends Vault> vaults, BackupIdentity identity)
       throws IOException {
-    var believed = new ArrayList<>(List.of(identity));
-    var left = new LinkedHashSet<Succession>();
+    var keys = new ArrayList<StoredKey>();
+    var failures = new ArrayList<IOException>();
     for (var vault : vaults) {
-      left.addAll(successions(vault));
+      keys.addAll(StoredKey.readAll(vault, failures));
     }
-    for (int i = 0; i < believed.size(); i++) {
-      var former = believed.get(i);
-      for (var each : List.copyOf(left)) {
-        var heir = followSuccession(each, former);
-        if (heir.isPresent()) {
-          if (believed.stream()
-              .map(BackupIdentity::signer)
-              .noneMatch(heir.get().signer()::equals)) {
-            believed.add(heir.get());
-          }
-          left.remove(each);
+    if (!failures.isEmpty()) {
+      throw failures.getFirst();
+    }
+    return trusted(identity, keys);
+  }
+
+  /// Returns a copy of the identity that trusts the backups of one cluster in a vault. If the
+  /// cluster has no backups yet, the result is the identity itself.
+  ///
+  /// @throws IOException if the identity does not trust the cluster
+  @Internal
+  public static BackupIdentity trusting(ByteString cluster, Vault vault, BackupIdentity identity)
+      throws IOException {
+    if (identity.signer().getSwarm().equals(cluster)) {
+      return identity;
+    }
+    var failures = new ArrayList<IOException>();
+    var keys = StoredKey.readAll(vault, failures);
+    for (var each : trusted(identity, keys)) {
+      if (each.signer().getSwarm().equals(cluster)) {
+        return each;
+      }
+    }
+    if (!failures.isEmpty()) {
+      throw failures.getFirst();
+    }
+    var own = keys.stream().filter(key -> key.cluster().equals(cluster)).toList();
+    if (own.isEmpty()) {
+      return identity;
+    }
+    throw new IOException(
+        own.stream().anyMatch(key -> key.isWrappedFor(identity))
+            ? untrustedAdvice(SavedClusters.hex(cluster))
+            : "the key file was made at a different cluster, and the backups were encrypted for other recipients");
+  }
+
+  static String untrustedAdvice(String cluster) {
+    return "this key can decrypt the backups of cluster %s, but the key file does not trust that cluster; to use those backups, %s"
+        .formatted(cluster, SIGNER_ADVICE);
+  }
+
+  /// Finds the trusted clusters: the identity's own, those that have one of the signers that the
+  /// operator has given, and the heirs of all these.
+  static List<BackupIdentity> trusted(BackupIdentity identity, List<StoredKey> keys) {
+    var successions = new LinkedHashSet<Succession>();
+    var known = new LinkedHashSet<StoredKey>();
+    for (var key : keys) {
+      successions.addAll(key.content().getSuccessionsList());
+      known.addAll(key.formerKeys()); // The former cluster's own objects may have been deleted.
+    }
+    known.addAll(keys);
+    var trusted = new LinkedHashMap<ByteString, BackupIdentity>();
+    addWithHeirs(identity, successions, trusted);
+    for (var key : known) {
+      if (!trusted.containsKey(key.cluster()) && identity.signer().getOtherSignersCount() > 0) {
+        var other = withGivenSigners(identity, key.cluster());
+        if (key.isSignedBy(other.signer())) {
+          addWithHeirs(other, successions, trusted);
         }
       }
     }
-    return believed;
+    return List.copyOf(trusted.values());
   }
 
-  /// Returns the successions in the epoch key of a vault's last restore point, without verifying
-  /// them.
-  private static List<Succession> successions(Vault vault) throws IOException {
-    var points = vault.list(ObjectName.POINTS).stream().filter(name -> !name.isOfFiles()).toList();
-    if (points.isEmpty()) {
-      return List.of();
-    }
-    try {
-      var point =
-          BackupPoint.parseFrom(content(vault, points.getLast(), ObjectName.POINT_BYTES_MAX));
-      var key = ObjectName.ofKey(point.getEpoch());
-      return EpochKey.parseFrom(content(vault, key, KEY_BYTES_MAX)).getSuccessionsList();
-    } catch (IOException | IllegalArgumentException e) {
-      return List.of(); // the error is reported when the backups are read
-    }
+  /// Returns an identity for another cluster that trusts only the signers given by fingerprint.
+  static BackupIdentity withGivenSigners(BackupIdentity identity, ByteString cluster) {
+    return identity.believing(
+        SignerKeys.newBuilder()
+            .setSwarm(cluster)
+            .addAllOtherSigners(identity.signer().getOtherSignersList())
+            .build());
   }
 
-  private static ByteString content(Vault vault, ObjectName name, int bytesMax) throws IOException {
-    return SignedPoint.parseFrom(vault.read(name, bytesMax)).getPoint();
+  private static void addWithHeirs(
+      BackupIdentity first, Set<Succession> successions, Map<ByteString, BackupIdentity> trusted) {
+    var pending = new ArrayDeque<>(List.of(first));
+    while (!pending.isEmpty()) {
+      var next = pending.remove();
+      if (trusted.putIfAbsent(next.signer().getSwarm(), next) == null) {
+        successions.forEach(each -> followSuccession(each, next).ifPresent(pending::add));
+      }
+    }
   }
 
   /// Verifies a succession against a trusted identity.
@@ -114,6 +186,9 @@ public final class Heirs {
       Succession succession, BackupIdentity former) {
     try {
       var key = EpochKey.parseFrom(succession.getFormer().getPoint());
+      if (!key.getSwarm().equals(former.signer().getSwarm())) {
+        return Optional.empty();
+      }
       var name = ObjectName.ofKey(key.getEpoch());
       Epoch.check(name, succession.getFormer().toByteArray(), former.signer());
       var epoch = Epoch.open(key.getSwarm(), key.getEpoch(), key.getKeysList(), former);
@@ -127,7 +202,7 @@ public final class Heirs {
                       .build()))
           : Optional.empty();
     } catch (IOException | IllegalArgumentException e) {
-      return Optional.empty(); // from another cluster, or for other recipients
+      return Optional.empty(); // damaged, forged, or for other recipients
     }
   }
 }

@@ -166,16 +166,6 @@ public final class Journal {
         : branches.getFirst().segments();
   }
 
-  static boolean isOfOtherCluster(byte[] segment, SignerKeys signer) {
-    try {
-      var signed = SignedPoint.parseFrom(segment);
-      var said = JournalSegment.parseFrom(signed.getPoint()).getSwarm();
-      return SwarmPart.isOtherCluster(said, signer.getSwarm());
-    } catch (InvalidProtocolBufferException e) {
-      return false; // the segment is damaged, so it cannot be attributed to another cluster
-    }
-  }
-
   /// Returns the highest index that any segment of this cluster claims to cover, including damaged
   /// segments and segments after a gap.
   ///
@@ -188,16 +178,11 @@ public final class Journal {
   /// Returns the IDs of the epochs whose keys are needed to read the entries above an index.
   /// Signatures are not verified until the segments are read.
   public static Set<ByteString> epochs(Vault vault, int group, long after) throws IOException {
-    return epochs(
-        vault,
-        vault.list(ObjectName.journal(group)).stream()
-            .filter(name -> name.position().getIndex() > after)
-            .toList());
-  }
-
-  static Set<ByteString> epochs(Vault vault, List<ObjectName> segments) throws IOException {
     var epochs = new HashSet<ByteString>();
-    for (var name : segments) {
+    for (var name : vault.list(ObjectName.journal(group))) {
+      if (name.position().getIndex() <= after) {
+        continue;
+      }
       try {
         var signed = SignedPoint.parseFrom(vault.read(name, SEGMENT_BYTES_MAX));
         epochs.add(JournalSegment.parseFrom(signed.getPoint()).getEpoch());

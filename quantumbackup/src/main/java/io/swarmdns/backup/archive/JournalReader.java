@@ -1,16 +1,21 @@
 package io.swarmdns.backup.archive;
 
+import com.google.protobuf.ByteString;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.Vault;
+import io.swarmdns.proto.BackupPoint;
 import io.swarmdns.proto.JournalEntry;
 import io.swarmdns.proto.JournalSegment;
 import io.swarmdns.proto.SignerKeys;
+import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.Internal;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.function.Function;
 
 /// Reads the journal segments of one history in log order, and checks the link between each segment
 /// and its predecessor.
@@ -39,6 +44,34 @@ public record JournalReader(Vault vault, List<ObjectName> segments, SignerKeys s
   public long read(
       long after, long afterMillis, EpochKeys keys, Journal.Sink sink, List<String> refused)
       throws IOException {
+    return read(after, afterMillis, name -> open(name, keys, refused), sink, refused);
+  }
+
+  /// Like [#read], but continues after an intact segment that was encrypted for other recipients.
+  /// The sink does not receive the entries of such a segment.
+  long follow(BackupPoint point, EpochKeys keys, Journal.Sink sink, List<String> refused)
+      throws IOException {
+    Function<ObjectName, Optional<Opened>> opener =
+        name -> {
+          try {
+            return decrypt(name, keys);
+          } catch (OtherRecipientsException _) {
+            return Optional.of(new Opened(0, List.of()));
+          } catch (IOException e) {
+            refused.add(name + ": " + ExceptionText.of(e));
+            return Optional.empty();
+          }
+        };
+    return read(point.getIndex(), point.getTimeMillis(), opener, sink, refused);
+  }
+
+  private long read(
+      long after,
+      long afterMillis,
+      Function<ObjectName, Optional<Opened>> opener,
+      Journal.Sink sink,
+      List<String> refused)
+      throws IOException {
     long reached = after;
     long reachedMillis = afterMillis;
     var left =
@@ -55,7 +88,7 @@ public record JournalReader(Vault vault, List<ObjectName> segments, SignerKeys s
       if (segment == null || segment.span.last() <= reached) {
         return reached;
       }
-      var opened = open(segment.name, keys, refused);
+      var opened = opener.apply(segment.name);
       if (opened.isPresent() && differ(opened.get().millisAt(reached), reachedMillis)) {
         refused.add(segment.name + ": the segment continues a different history");
       } else if (opened.isPresent()) {
@@ -83,15 +116,19 @@ public record JournalReader(Vault vault, List<ObjectName> segments, SignerKeys s
   /// reported in `refused`.
   Optional<Opened> open(ObjectName name, EpochKeys keys, List<String> refused) {
     try {
-      var segment = verify(name);
-      return segment.isEmpty()
-          ? Optional.empty()
-          : Optional.of(
-              new Opened(segment.get().getAfterMillis(), Journal.decrypt(segment.get(), keys)));
+      return decrypt(name, keys);
     } catch (IOException e) {
-      refused.add(name + ": " + e.getMessage());
+      refused.add(name + ": " + ExceptionText.of(e));
       return Optional.empty();
     }
+  }
+
+  private Optional<Opened> decrypt(ObjectName name, EpochKeys keys) throws IOException {
+    var segment = verify(name);
+    return segment.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Opened(segment.get().getAfterMillis(), Journal.decrypt(segment.get(), keys)));
   }
 
   /// Reads and verifies a segment. The result is empty if the segment belongs to another cluster.
@@ -100,10 +137,27 @@ public record JournalReader(Vault vault, List<ObjectName> segments, SignerKeys s
     try {
       return Optional.of(Journal.check(name, bytes, signer));
     } catch (IOException e) {
-      if (Journal.isOfOtherCluster(bytes, signer)) {
+      if (ClusterClaims.isForeign(name, bytes, signer)) {
         return Optional.empty();
       }
       throw e;
+    }
+  }
+
+  /// Returns the epoch of a segment. The result is empty for a segment that a restore cannot use.
+  ///
+  /// @throws IOException if the segment cannot be read
+  Optional<ByteString> epoch(ObjectName name) throws IOException {
+    byte[] bytes;
+    try {
+      bytes = vault.read(name, Journal.SEGMENT_BYTES_MAX);
+    } catch (NoSuchFileException _) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(Journal.check(name, bytes, signer).getEpoch());
+    } catch (IOException _) {
+      return Optional.empty(); // Another segment may have the same entries.
     }
   }
 

@@ -3,6 +3,7 @@ package io.swarmdns.backup.archive;
 import io.swarmdns.backup.vault.JoinedVault;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.proto.SignerKeys;
+import io.swarmdns.system.Internal;
 import java.io.IOException;
 
 /// Distinguishes intact copies of backup objects from damaged copies. An object is verified by the
@@ -18,5 +19,11 @@ public record ObjectChecks(SignerKeys signer) implements JoinedVault.Check {
     } catch (IOException e) {
       return false;
     }
+  }
+
+  @Internal
+  @Override
+  public boolean isForeign(ObjectName name, byte[] bytes) {
+    return ClusterClaims.isForeign(name, bytes, signer);
   }
 }

@@ -9,12 +9,15 @@ import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.proto.BackupPoint;
 import io.swarmdns.proto.Lineage;
 import io.swarmdns.proto.SignerKeys;
+import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /// Writes and reads restore points: the signed records that describe a restorable state of a
 /// placement group. Each restore point contains the hash of its predecessor. A restore point is
@@ -115,11 +118,16 @@ public final class Points {
   /// @param refused receives a message for each forged or damaged restore point
   public static List<BackupPoint> signedBy(SignerKeys signer, Vault vault, List<String> refused)
       throws IOException {
-    return signedBy(signer, vault, ObjectName.POINTS, refused);
+    var unusable = new TreeMap<ObjectName, String>();
+    var points = signedBy(signer, vault, ObjectName.POINTS, unusable);
+    refused.addAll(unusable.values());
+    return points;
   }
 
+  /// @param unusable receives a message for each forged, damaged or unreadable restore point
   static List<BackupPoint> signedBy(
-      SignerKeys signer, Vault vault, String prefix, List<String> refused) throws IOException {
+      SignerKeys signer, Vault vault, String prefix, Map<ObjectName, String> unusable)
+      throws IOException {
     var points = new ArrayList<BackupPoint>();
     for (ObjectName name : vault.list(prefix)) {
       if (name.isOfFiles()) {
@@ -127,11 +135,11 @@ public final class Points {
       }
       try {
         byte[] bytes = vault.read(name, ObjectName.POINT_BYTES_MAX);
-        if (!SwarmPart.isOfOtherCluster(signer.getSwarm(), bytes)) {
+        if (!ClusterClaims.isForeign(name, bytes, signer)) {
           points.add(check(name, bytes, signer));
         }
       } catch (IOException e) {
-        refused.add(name + ": " + e.getMessage());
+        unusable.put(name, name + ": " + ExceptionText.of(e));
       }
     }
     return points;

@@ -20,20 +20,19 @@ import java.util.Optional;
 /// @param until the time of the newest restore point; the journal can contain later edits
 public record SavedSwarm(BackupIdentity identity, Vault vault, Instant until) {
   /// Finds the clusters that an identity trusts: the cluster for which the identity was created,
-  /// and the clusters restored from that cluster's backups.
+  /// and the clusters restored from that cluster's backups. A cluster without an intact restore
+  /// point is omitted, so the last element is not necessarily the latest cluster.
   ///
   /// @throws IOException if a location does not exist, or no backups of these clusters are found
   public static List<SavedSwarm> in(List<VaultPlace> places, BackupIdentity identity)
       throws IOException {
-    var vaults = SwarmPart.all(places);
     var saved = new ArrayList<SavedSwarm>();
-    for (var believing : Heirs.of(vaults, identity)) {
-      var vault = SwarmPart.of(vaults, believing.signer());
-      newest(vault).ifPresent(time -> saved.add(new SavedSwarm(believing, vault, time)));
+    for (var cluster : SavedClusters.in(places, identity).trusted()) {
+      newest(cluster.vault())
+          .ifPresent(time -> saved.add(new SavedSwarm(cluster.identity(), cluster.vault(), time)));
     }
     if (saved.isEmpty()) {
-      throw new IOException(
-          places + ": the backups there belong to a different cluster than the key file");
+      throw new IOException(places + ": no restore point there passes verification");
     }
     saved.sort(Comparator.comparing(SavedSwarm::until));
     return saved;

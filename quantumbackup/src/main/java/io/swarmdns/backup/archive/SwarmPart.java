@@ -6,7 +6,6 @@ import io.swarmdns.backup.vault.JoinedVault;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.OwnVault;
 import io.swarmdns.backup.vault.Vault;
-import io.swarmdns.backup.vault.VaultPlace;
 import io.swarmdns.proto.BackupPoint;
 import io.swarmdns.proto.SignedPoint;
 import io.swarmdns.proto.SignerKeys;
@@ -73,37 +72,19 @@ public final class SwarmPart {
   public static JoinedVault of(List<Vault> vaults, SignerKeys signer) throws IOException {
     var having = new ArrayList<Vault>();
     for (var vault : vaults) {
-      if (has(vault, signer.getSwarm())) {
+      if (has(vault, signer)) {
         having.add(vault);
       }
     }
     return new JoinedVault(having.isEmpty() ? vaults : having, new ObjectChecks(signer));
   }
 
-  private static boolean has(Vault vault, ByteString cluster) throws IOException {
-    var points = vault.list(ObjectName.POINTS);
-    return !points.isEmpty() && !isOfOtherCluster(vault, points, cluster);
-  }
-
-  /// Opens the vaults at the given locations, and all of their sub-vaults, for reading.
-  ///
-  /// @throws IOException if a location does not exist or has no backups, for example because a disk
-  ///   is not mounted
-  static List<Vault> all(List<VaultPlace> places) throws IOException {
-    var all = new ArrayList<Vault>();
-    for (var place : places) {
-      if (!place.isThere()) {
-        throw new IOException(place + ": no such directory");
-      }
-      var vault = place.openForReading();
-      all.add(vault);
-      var parts = vault.parts();
-      parts.forEach(name -> all.add(vault.part(name)));
-      if (parts.isEmpty() && vault.list(ObjectName.POINTS).isEmpty()) {
-        throw new IOException(
-            place + ": no backups found; specify a node's data directory or a vault");
+  private static boolean has(Vault vault, SignerKeys signer) throws IOException {
+    for (var name : vault.list(ObjectName.POINTS)) {
+      if (!ClusterClaims.isForeign(name, read(vault, name), signer)) {
+        return true;
       }
     }
-    return all;
+    return false;
   }
 }

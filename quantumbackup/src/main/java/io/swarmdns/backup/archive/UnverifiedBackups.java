@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.Vault;
-import io.swarmdns.backup.vault.VaultPlace;
 import io.swarmdns.proto.BackupPoint;
 import io.swarmdns.proto.EpochKey;
 import io.swarmdns.proto.JournalEntry;
@@ -16,33 +15,40 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// Decrypts the objects of a cluster that fail verification. Anyone who can write to the vault
 /// could have created them, so their content may only be shown to an operator.
 @Internal
 public record UnverifiedBackups(Vault vault, BackupIdentity identity) {
 
-  public static UnverifiedBackups in(List<VaultPlace> places, BackupIdentity identity)
-      throws IOException {
-    return new UnverifiedBackups(SwarmPart.of(SwarmPart.all(places), identity.signer()), identity);
-  }
-
-  /// Returns the objects with this prefix that no trusted signer has signed.
+  /// Returns the cluster's objects with this prefix that no trusted signer has signed. Malformed
+  /// and unreadable objects are omitted, because they reveal no signer.
   public List<ObjectName> list(String prefix) throws IOException {
+    var signer = identity.signer();
     var names = new ArrayList<ObjectName>();
     for (var name : vault.list(prefix)) {
-      if (!isSignedBy(name, identity.signer())) {
+      var bytes = read(name);
+      if (bytes
+              .flatMap(content -> ClusterClaims.of(name, content))
+              .equals(Optional.of(signer.getSwarm()))
+          && !new ObjectChecks(signer).isGood(name, bytes.orElseThrow())) {
         names.add(name);
       }
     }
     return names;
   }
 
+  /// Returns whether an object is known to have a signer's signature.
   public boolean isSignedBy(ObjectName name, SignerKeys signer) {
+    return read(name).filter(bytes -> new ObjectChecks(signer).isGood(name, bytes)).isPresent();
+  }
+
+  private Optional<byte[]> read(ObjectName name) {
     try {
-      return new ObjectChecks(signer).isGood(name, vault.read(name, Journal.SEGMENT_BYTES_MAX));
+      return Optional.of(vault.read(name, Journal.SEGMENT_BYTES_MAX));
     } catch (IOException _) {
-      return false;
+      return Optional.empty(); // A restore that needs the object reports the error and stops.
     }
   }
 

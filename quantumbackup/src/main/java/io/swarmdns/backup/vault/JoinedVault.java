@@ -1,5 +1,6 @@
 package io.swarmdns.backup.vault;
 
+import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
@@ -16,6 +17,12 @@ public record JoinedVault(List<Vault> vaults, Check check) implements Vault {
   @FunctionalInterface
   public interface Check {
     boolean isGood(ObjectName name, byte[] bytes);
+
+    /// Returns whether an object that is not good belongs to another cluster.
+    @Internal
+    default boolean isForeign(ObjectName name, byte[] bytes) {
+      return false;
+    }
   }
 
   public JoinedVault {
@@ -33,37 +40,56 @@ public record JoinedVault(List<Vault> vaults, Check check) implements Vault {
 
   @Override
   public boolean has(ObjectName name) throws IOException {
-    for (var vault : vaults) {
-      if (vault.has(name)) {
-        return true;
-      }
-    }
-    return false;
+    return isInAny(vault -> vault.has(name));
   }
 
   @Override
   public boolean hasWhole(ObjectName name) throws IOException {
+    return isInAny(vault -> vault.hasWhole(name));
+  }
+
+  @FunctionalInterface
+  private interface Presence {
+    boolean isIn(Vault vault) throws IOException;
+  }
+
+  /// The error of one vault matters only if no other vault has the object.
+  private boolean isInAny(Presence object) throws IOException {
+    IOException failure = null;
     for (var vault : vaults) {
-      if (vault.hasWhole(name)) {
-        return true;
+      try {
+        if (object.isIn(vault)) {
+          return true;
+        }
+      } catch (IOException e) {
+        failure = e;
       }
+    }
+    if (failure != null) {
+      throw failure;
     }
     return false;
   }
 
   /// Returns the first intact copy of an object. If all copies fail verification, returns the last
-  /// one, so that the caller can report the specific error.
+  /// one, so that the caller can report the specific error. Another cluster's object with the same
+  /// name never hides a damaged or unreadable copy.
   @Override
   public byte[] read(ObjectName name, int bytesMax) throws IOException {
-    IOException failure = new NoSuchFileException(name.text());
+    IOException failure = null;
     byte[] bad = null;
+    byte[] foreign = null;
     for (var vault : vaults) {
       try {
         byte[] bytes = vault.read(name, bytesMax);
         if (check.isGood(name, bytes)) {
           return bytes;
         }
-        bad = bytes;
+        if (check.isForeign(name, bytes)) {
+          foreign = bytes;
+        } else {
+          bad = bytes;
+        }
       } catch (NoSuchFileException e) {
         // Try the next vault.
       } catch (IOException e) {
@@ -76,10 +102,16 @@ public record JoinedVault(List<Vault> vaults, Check check) implements Vault {
         return earlier.get();
       }
     }
-    if (bad == null) {
+    if (bad != null) {
+      return bad;
+    }
+    if (failure != null) {
       throw failure;
     }
-    return bad;
+    if (foreign == null) {
+      throw new NoSuchFileException(name.text());
+    }
+    return foreign;
   }
 
   /// Returns an intact earlier version of an object that was overwritten with invalid data.

@@ -1,10 +1,10 @@
 package io.swarmdns.backup.vault;
 
 import io.swarmdns.system.Internal;
+import java.io.IOException;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -31,8 +31,14 @@ public sealed interface VaultPlace {
     return open();
   }
 
-  /// Returns whether the location exists. Returns false for a directory on a disk that is not
-  /// mounted.
+  /// Like [#openForReading], but reports the errors of the search.
+  @Internal
+  default OwnVault find() throws IOException {
+    return open();
+  }
+
+  /// Returns whether the location is known to exist. Returns false for a directory on a disk that
+  /// is not mounted, and after an I/O error.
   boolean isThere();
 
   /// Returns the provider's name for the vault's region, or an empty string if the region is
@@ -65,7 +71,11 @@ public sealed interface VaultPlace {
 
     @Override
     public boolean isThere() {
-      return Files.isDirectory(path);
+      try {
+        return FileStatus.isDirectory(path);
+      } catch (IOException _) {
+        return false;
+      }
     }
 
     @Override
@@ -81,12 +91,32 @@ public sealed interface VaultPlace {
 
     @Override
     public DirectoryVault openForReading() {
-      return WITHIN.stream()
-          .map(path::resolve)
-          .filter(below -> Files.isDirectory(below.resolve(ObjectName.POINTS)))
-          .findFirst()
-          .map(DirectoryVault::new)
-          .orElseGet(this::open);
+      try {
+        return find();
+      } catch (IOException _) {
+        return open(); // The released signature cannot report the error.
+      }
+    }
+
+    @Internal
+    @Override
+    public DirectoryVault find() throws IOException {
+      for (String within : WITHIN) {
+        Path below = path.resolve(within);
+        for (String content : List.of(ObjectName.POINTS, ObjectName.KEYS, "swarms")) {
+          if (isDirectoryBelow(below.resolve(content))) {
+            return new DirectoryVault(below);
+          }
+        }
+      }
+      return open();
+    }
+
+    /// Checks each step, because a path that leads through a regular file causes an I/O error.
+    private boolean isDirectoryBelow(Path directory) throws IOException {
+      Path parent = directory.getParent();
+      return (parent == null || directory.equals(path) || isDirectoryBelow(parent))
+          && FileStatus.isDirectory(directory);
     }
 
     @Override

@@ -7,11 +7,14 @@ import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.ctl.command.ProcessContext;
 import io.swarmdns.ctl.connect.ClusterClient;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.proto.BackupsRequest;
+import io.swarmdns.proto.SignerKeys;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// A read-only [Vault] that fetches the cluster's backup objects through the admin service. The
 /// objects arrive encrypted and are decrypted locally.
@@ -20,7 +23,20 @@ record AdminApiVault(ClusterClient cluster) implements Vault {
   /// the running cluster. The key file may have been created for an earlier cluster, if the running
   /// cluster was restored from that cluster's backups.
   BackupIdentity identity(BackupKeyOption key, ProcessContext context) throws IOException {
-    return Heirs.of(List.of(this), key.read(context)).getLast();
+    var identity = key.read(context);
+    var running = signer(cluster);
+    // A node without the issuing key does not know the signer before the first backup.
+    return running.isEmpty() ? identity : Heirs.trusting(running.get().getSwarm(), this, identity);
+  }
+
+  /// Returns the running cluster's backup signer. A key file does not trust it on this word alone.
+  static Optional<SignerKeys> signer(ClusterClient cluster) throws IOException {
+    try {
+      var reply = cluster.call(admin -> admin.getBackups(BackupsRequest.getDefaultInstance()));
+      return reply.hasSigner() ? Optional.of(reply.getSigner()) : Optional.empty();
+    } catch (InterruptedException e) {
+      throw interrupted();
+    }
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.swarmdns.ctl.backup;
 
+import io.swarmdns.backup.archive.Heirs;
 import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.keys.IdentityFile;
 import io.swarmdns.ctl.command.CommandSession;
@@ -12,6 +13,9 @@ import picocli.CommandLine.Option;
 
 /// The `--key` option, which specifies the private key that decrypts backups.
 public final class BackupKeyOption {
+  public static final String SIGNER_HELP =
+      "Also trust the backups of this signer, which swarmctl issuer show lists. Required if the key file was made at another cluster. Repeatable.";
+
   @Option(
       names = "--key",
       required = true,
@@ -21,19 +25,22 @@ public final class BackupKeyOption {
               + " passphrase is prompted for or read from SWARMDNS_PASSPHRASE.")
   private Path key = Path.of("");
 
-  @Option(
-      names = "--signer",
-      paramLabel = "FINGERPRINT",
-      description = "Also trust the backups of this signer; see swarmctl issuer show. Repeatable.")
+  @Option(names = "--signer", paramLabel = "FINGERPRINT", description = SIGNER_HELP)
   private List<String> signers = List.of();
 
   /// Reads a key file, and follows the restores from its cluster to the running one.
   public static BackupIdentity identity(Path file, CommandSession session) throws IOException {
-    return new AdminApiVault(session.cluster()).identity(of(file), session.context());
+    var vault = new AdminApiVault(session.cluster());
+    return Heirs.of(List.of(vault), of(file).read(session.context())).getLast();
   }
 
   static BackupKeyOption of(Path file) {
+    return of(file, List.of());
+  }
+
+  public static BackupKeyOption of(Path file, List<String> signers) {
     var option = new BackupKeyOption();
+    option.signers = signers;
     option.key = file;
     return option;
   }

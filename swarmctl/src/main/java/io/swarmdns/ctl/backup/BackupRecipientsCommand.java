@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.lang.reflect.AnnotatedElement;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -99,8 +100,15 @@ final class BackupRecipientsCommand extends CommandGroup {
             "cannot read public key file " + file + ": " + ExceptionText.of(e));
       }
       var request = AddRecipientRequest.newBuilder().setName(name).setRecipient(text).build();
+      var signer = AdminApiVault.signer(session.cluster());
       session.cluster().callOnce(admin -> admin.addRecipient(request));
-      session.done(name + " can decrypt backups created from now on");
+      String fingerprint =
+          signer
+              .map(keys -> HexFormat.of().formatHex(keys.getEd25519().toByteArray()))
+              .orElse("FINGERPRINT (see swarmctl issuer show)");
+      session.done(
+          "%s can decrypt backups created from now on, and restore them with swarmdnsd restore --key FILE --from VAULT. If the key file was made at another cluster, that command also needs this option, so store it with the key: --signer %s"
+              .formatted(name, fingerprint));
       return ExitCode.DONE;
     }
   }

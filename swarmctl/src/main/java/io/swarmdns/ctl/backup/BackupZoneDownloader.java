@@ -68,9 +68,9 @@ public final class BackupZoneDownloader {
   ///
   /// @param zone any of the zones that will be downloaded
   public static BackupZoneDownloader newest(
-      CommandSession session, Path keyFile, String zone, BranchOption branches)
+      CommandSession session, BackupKeyOption key, String zone, BranchOption branches)
       throws InterruptedException, IOException {
-    return new BackupZoneDownloader(session, BackupKeyOption.of(keyFile), zone, null, branches);
+    return new BackupZoneDownloader(session, key, zone, null, branches);
   }
 
   /// Whether the files are zone streams. A cluster with nodes of an earlier release sends zone

@@ -1,5 +1,6 @@
 package io.swarmdns.ctl.group;
 
+import io.swarmdns.ctl.backup.BackupKeyOption;
 import io.swarmdns.ctl.backup.BackupZoneDownloader;
 import io.swarmdns.ctl.backup.BranchOption;
 import io.swarmdns.ctl.command.CommandSession;
@@ -63,6 +64,9 @@ final class GroupRecoverCommand extends SwarmCommand {
               + " recipient, from swarmctl backup keygen.")
   private @Nullable Path key;
 
+  @Option(names = "--signer", paramLabel = "FINGERPRINT", description = BackupKeyOption.SIGNER_HELP)
+  private List<String> signers = List.of();
+
   @Option(
       names = "--without-missing",
       description = "With --from-backup: continue without the zones that cannot be restored.")
@@ -88,6 +92,9 @@ final class GroupRecoverCommand extends SwarmCommand {
   protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     if (key == null && !branches.ids().isEmpty()) {
       throw CommandFailure.usage("--branch requires --from-backup --key FILE");
+    }
+    if (key == null && !signers.isEmpty()) {
+      throw CommandFailure.usage("--signer requires --from-backup --key FILE");
     }
     if (cutBefore != null) {
       if (node.isEmpty() || cutBefore < 1) {
@@ -161,7 +168,9 @@ final class GroupRecoverCommand extends SwarmCommand {
       return List.of();
     }
     var steering = new ArrayList<SteeringFiles>();
-    var backups = BackupZoneDownloader.newest(session, key, zones.getFirst(), branches);
+    var backups =
+        BackupZoneDownloader.newest(
+            session, BackupKeyOption.of(key, signers), zones.getFirst(), branches);
     for (int i = 0; i < zones.size(); i++) {
       var file = backups.hasZoneStreams() ? lost.stream(i) : lost.text(i);
       try {

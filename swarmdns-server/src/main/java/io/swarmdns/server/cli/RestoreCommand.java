@@ -3,7 +3,7 @@ package io.swarmdns.server.cli;
 import io.swarmdns.authority.dnssec.keys.ZoneKeySealer;
 import io.swarmdns.backup.archive.FilePoints;
 import io.swarmdns.backup.archive.PointInTime;
-import io.swarmdns.backup.archive.SavedSwarm;
+import io.swarmdns.backup.archive.SavedClusters;
 import io.swarmdns.backup.files.FileRestorer;
 import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.keys.IdentityFile;
@@ -13,7 +13,6 @@ import io.swarmdns.cluster.backup.keys.BackupSigners;
 import io.swarmdns.cluster.backup.keys.DnssecKeyEscrow;
 import io.swarmdns.cluster.backup.keys.UntrustedSigners;
 import io.swarmdns.cluster.backup.restore.ClusterRestore;
-import io.swarmdns.cluster.backup.restore.MissingBackupData;
 import io.swarmdns.cluster.node.ClusterFounder;
 import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.peer.identity.NodeName;
@@ -38,7 +37,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -105,7 +103,7 @@ public final class RestoreCommand implements Callable<Integer> {
       names = "--signer",
       paramLabel = "FINGERPRINT",
       description =
-          "Also trusts the backups of this signer. Version 0.2.0 could sign with another key after swarmctl issuer replace. Repeatable.")
+          "Also trusts the backups of this signer. Required if the key file was made at another cluster. swarmctl backup recipients add and swarmctl issuer show print the fingerprint. Repeatable.")
   private List<String> signers = List.of();
 
   @Option(
@@ -129,7 +127,7 @@ public final class RestoreCommand implements Callable<Integer> {
       description =
           "Creates the cluster even if zones or changes are known to be"
               + " missing from the vaults. Without this option, the command"
-              + " lists the missing data and restores nothing.")
+              + " lists the missing data and restores nothing. With --files: uses an older backup if the newest is damaged.")
   private boolean incomplete;
 
   @Option(
@@ -137,7 +135,7 @@ public final class RestoreCommand implements Callable<Integer> {
       paramLabel = "ID",
       description =
           "The ID, or ID prefix, of the cluster to restore. Required if the vaults contain"
-              + " backups of several clusters, as they do after an earlier restore.")
+              + " backups of several clusters, as they do after an earlier restore, or if damage hides whether they do.")
   private String cluster = "";
 
   @Option(
@@ -215,22 +213,25 @@ public final class RestoreCommand implements Callable<Integer> {
     return 0;
   }
 
-  private SavedSwarm findBackups() throws IOException {
+  private SavedClusters.Cluster findBackups() throws IOException {
     var identity = IdentityFile.read(Files.readString(key), passphrase()).alsoTrusting(signers);
-    List<SavedSwarm> found;
-    try {
-      found = SavedSwarm.in(from, identity);
-    } catch (IOException e) {
-      checkSigners(identity);
-      throw e;
+    var found = SavedClusters.in(from, identity);
+    var out = spec.commandLine().getOut();
+    for (var other : found.decryptable()) {
+      for (var signer : UntrustedSigners.in(from, other)) {
+        out.println("warning: cluster " + other.id() + ": " + signer.advice());
+      }
     }
-    var saved = selectCluster(found);
-    checkSigners(saved.identity());
+    out.flush();
+    var saved = found.select(cluster);
+    found.damage().forEach(sentence -> out.println("warning: " + sentence));
+    found.unprovenHeirs().forEach(sentence -> out.println("warning: " + sentence));
+    checkSigners(saved);
     return saved;
   }
 
-  private void checkSigners(BackupIdentity identity) throws IOException {
-    for (var signer : UntrustedSigners.in(from, identity)) {
+  private void checkSigners(SavedClusters.Cluster saved) throws IOException {
+    for (var signer : UntrustedSigners.in(from, saved)) {
       if (signer.isNewest() && !incomplete && files == null) {
         throw new IOException(
             "nothing was restored, because "
@@ -261,7 +262,7 @@ public final class RestoreCommand implements Callable<Integer> {
 
   /// Creates the cluster in the data directory, which the caller has locked.
   private void restoreCluster(
-      Configuration configuration, SavedSwarm saved, Path rootKey, Path admin)
+      Configuration configuration, SavedClusters.Cluster saved, Path rootKey, Path admin)
       throws IOException, GeneralSecurityException {
     var out = spec.commandLine().getOut();
     String node = name.orDefault(configuration);
@@ -284,7 +285,7 @@ public final class RestoreCommand implements Callable<Integer> {
       out.println(
           "any later changes are not in these vaults; other node disks or vaults may have them");
       out.flush();
-      requireComplete(backup.missing(), out);
+      requireComplete(backup, out);
       if (keepRevocations) {
         requireAllRevocations(backup);
         backup.keepRevocations();
@@ -317,7 +318,7 @@ public final class RestoreCommand implements Callable<Integer> {
       out.println(
           signers.isEmpty()
               ? "the existing backup recipients can decrypt the new cluster's backups with the same keys"
-              : "warning: a backup key may not trust the new cluster; run swarmctl backup drill --key FILE with each key, and if it fails, update that key with swarmctl backup keygen NAME --from FILE");
+              : "warning: a backup key may not trust the new cluster without the same --signer; run swarmctl backup drill --key FILE with each key, and if it fails, update that key with swarmctl backup keygen NAME --from FILE");
     }
   }
 
@@ -335,32 +336,21 @@ public final class RestoreCommand implements Callable<Integer> {
                 + ": to serve them, set swarm.follow: true or use swarmctl zone import");
   }
 
-  /// Selects the cluster to restore. If the vaults contain several clusters, the administrator must
-  /// choose one. The newest cluster is not a safe default, because it could be only a test restore.
-  private SavedSwarm selectCluster(List<SavedSwarm> saved) throws IOException {
-    var fitting = saved.stream().filter(one -> one.id().startsWith(cluster)).toList();
-    if (fitting.size() == 1) {
-      return fitting.getFirst();
-    }
-    throw new IOException(
-        "the vaults contain backups of several clusters, one restored from another."
-            + " Select exactly one with --swarm ID, usually the one saved last:"
-            + saved.stream()
-                .map(one -> "\n  " + one.id() + "  last saved " + one.until())
-                .collect(Collectors.joining()));
-  }
-
   /// Lists missing backup data, and fails unless `--incomplete` was given. An incomplete restore is
   /// dangerous: the restored zones get higher serials than before, so secondary servers replace
   /// their copies with the incomplete zones.
-  private void requireComplete(List<MissingBackupData> missing, PrintWriter out)
-      throws IOException {
+  private void requireComplete(ClusterRestore backup, PrintWriter out) throws IOException {
+    var missing = backup.missing();
     if (missing.isEmpty()) {
       return;
     }
     out.println("missing from these vaults:");
     missing.forEach(part -> out.println("  " + part));
     out.flush();
+    if (!incomplete && backup.needsOtherKey()) {
+      throw new IOException(
+          "some backups were encrypted for other recipients, so no cluster was created. Use the key of a current recipient, or accept the loss with --incomplete");
+    }
     if (!incomplete) {
       throw new IOException(
           "the backup is incomplete, so no cluster was created. Add more vaults or"
@@ -382,11 +372,18 @@ public final class RestoreCommand implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(), "--files requires --node with a valid node name");
     }
+    var refused = new ArrayList<String>();
+    var newest = FilePoints.newest(vault, sourceNode, untilMillis(), identity.signer(), refused);
+    refused.forEach(sentence -> out.println("skipped: " + sentence));
+    out.flush();
+    if (!refused.isEmpty() && !incomplete) {
+      throw new IOException(
+          "the newest file backup of node %s is damaged or unreadable, so nothing was restored. Add more vaults or node disks with --from, or accept an older backup with --incomplete"
+              .formatted(sourceNode));
+    }
     var point =
-        FilePoints.newest(vault, sourceNode, untilMillis(), identity.signer())
-            .orElseThrow(() ->
-                new IOException(
-                    "the vaults contain no matching file backup of node " + sourceNode));
+        newest.orElseThrow(() ->
+            new IOException("the vaults contain no matching file backup of node " + sourceNode));
     try (var archive = FilePoints.open(vault, point, identity)) {
       int count = FileRestorer.restore(archive, directory);
       out.printf(

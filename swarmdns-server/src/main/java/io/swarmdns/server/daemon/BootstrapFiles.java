@@ -2,6 +2,7 @@ package io.swarmdns.server.daemon;
 
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.backup.vault.FileStatus;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.OwnVault;
 import io.swarmdns.backup.vault.VaultPlace;
@@ -126,11 +127,15 @@ final class BootstrapFiles {
   }
 
   private Optional<String> backupsIn(VaultPlace place) {
-    if (!place.isThere()) {
-      return Optional.of("the backup location " + place + " does not exist; mount or create it");
-    }
     try {
-      var vault = vaults.computeIfAbsent(place, VaultPlace::openForReading);
+      if (place instanceof VaultPlace.Directory(var path) && !FileStatus.isDirectory(path)) {
+        return Optional.of("the backup location " + place + " does not exist; mount or create it");
+      }
+      var vault = vaults.get(place);
+      if (vault == null) {
+        vault = place.find();
+        vaults.put(place, vault);
+      }
       return vault.list(ObjectName.POINTS).isEmpty() && vault.parts().isEmpty()
           ? Optional.empty()
           : Optional.of(

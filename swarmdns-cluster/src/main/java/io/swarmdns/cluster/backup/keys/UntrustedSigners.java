@@ -2,8 +2,8 @@ package io.swarmdns.cluster.backup.keys;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.state.SnapshotFrames;
+import io.swarmdns.backup.archive.SavedClusters;
 import io.swarmdns.backup.archive.UnverifiedBackups;
-import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.VaultPlace;
@@ -49,16 +49,16 @@ public final class UntrustedSigners {
     this.backups = backups;
   }
 
-  public static List<Signer> in(List<VaultPlace> places, BackupIdentity identity)
+  public static List<Signer> in(List<VaultPlace> places, SavedClusters.Cluster cluster)
       throws IOException {
-    var search = new UntrustedSigners(UnverifiedBackups.in(places, identity));
+    var search = new UntrustedSigners(new UnverifiedBackups(cluster.vault(), cluster.identity()));
     // Each signer also signs the keys of its backups, which are few and small.
     var keys = search.backups.list("keys/");
     if (keys.isEmpty()) {
       return List.of();
     }
     for (var place : places) {
-      if (place.openForReading() instanceof DirectoryVault local) {
+      if (place.find() instanceof DirectoryVault local) {
         search.readIdentity(local.directory().resolveSibling("identity"));
       }
     }

@@ -199,7 +199,7 @@ public final class ClusterRestore implements LogSnapshot {
         GroupBackupReader.open(
             noZones, restored.history(), Long.MAX_VALUE, new RestoreSerials(nowMillis))) {
       var settings = last.state().settings();
-      isNewestComplete = !last.isIncomplete();
+      isNewestComplete = !last.mayLackEntries();
       if (!isNewestComplete && !settings.all(Kind.SIGNED_ZONE).isEmpty()) {
         source.problems().add(OLD_KEYS + String.join("; ", problems));
       }
@@ -287,8 +287,8 @@ public final class ClusterRestore implements LogSnapshot {
   public void addSuccessor(SignerKeys next) throws IOException {
     var first = groups.getFirst();
     var all = new ArrayList<>(first.state().settings().backups().backupSuccessions());
-    all.add(Heirs.prove(source.vault(), source.keys().open(first.point().getEpoch()), next));
-    if (source.signer().getOtherSignersCount() > 0) {
+    all.addAll(Heirs.proveForAll(source.vault(), source.keys(), next));
+    if (source.signer().getOtherSignersCount() > 0 && !source.signer().getEd25519().isEmpty()) {
       // Without --signer, a key file accepts a proof only from its own signer.
       var own = source.signer().toBuilder().clearOtherSigners().build();
       for (var point : Points.signedBy(own, source.vault(), new ArrayList<>())) {
@@ -345,6 +345,11 @@ public final class ClusterRestore implements LogSnapshot {
   public List<MissingBackupData> missing() {
     return MissingBackupData.find(
         groups.getFirst().state().settings(), groups, damaged, allZones());
+  }
+
+  /// Returns whether some of the backups were encrypted only for other recipients.
+  public boolean needsOtherKey() {
+    return source.keys().hasMetOtherRecipients();
   }
 
   /// Returns the missing edits of the group that contains a zone.

@@ -14,6 +14,7 @@ import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.proto.BackupPoint;
 import io.swarmdns.proto.HistoryPosition;
+import io.swarmdns.proto.SavedGroup;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.name.ZoneId;
@@ -222,9 +223,28 @@ public record GroupBackupReader(
             || saved.getTimeMillis() >= untilMillis);
   }
 
+  /// Returns whether a damaged or unreadable restore point could have later entries than the
+  /// restored state. That is excluded if the journal continues after the point's creation, or if
+  /// the settings record the point's position, which the caller compares.
+  ///
+  /// @param saved the group's newest backup according to the cluster's settings
+  boolean mayLackPoint(SavedGroup saved) {
+    if (history.unusablePoints().isEmpty()) {
+      return false;
+    }
+    long sequence = history.unusablePoints().getLast().sequence();
+    return untilMillis / 1000 <= sequence && saved.getSequence() < sequence;
+  }
+
   /// Returns the restored settings, or an empty result if saved entries could not be read.
   public Optional<Settings> completeSettings() {
-    return isLimited || !isIncomplete() ? Optional.of(state.settings()) : Optional.empty();
+    return isLimited || !mayLackEntries() ? Optional.of(state.settings()) : Optional.empty();
+  }
+
+  /// Like [#isIncomplete], but also considers the unusable restore points of group 0.
+  boolean mayLackEntries() {
+    var saved = state.settings().backups().savedGroup(number());
+    return isIncomplete() || mayLackPoint(saved.orElse(SavedGroup.getDefaultInstance()));
   }
 
   public int number() {

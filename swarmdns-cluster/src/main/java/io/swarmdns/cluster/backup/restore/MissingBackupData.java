@@ -91,6 +91,7 @@ public record MissingBackupData(
         cluster.backups().savedJournal(group.number()).orElse(SavedJournal.getDefaultInstance());
     return group.lacks(backup.getPosition(), backup.getIndex())
         || group.lacks(journal.getPosition(), journal.getIndex())
+        || group.mayLackPoint(backup)
         || lacksRecovery(cluster.group(group.number()).getFounding(), backup, group.history());
   }
 
