@@ -18,7 +18,6 @@ import io.swarmdns.admin.access.JoinTokenHandler;
 import io.swarmdns.admin.access.TsigKeyHandler;
 import io.swarmdns.admin.acme.CertificateHandler;
 import io.swarmdns.admin.backup.BackupHandler;
-import io.swarmdns.admin.backup.BackupHistoryHandler;
 import io.swarmdns.admin.backup.BackupRestoreHandler;
 import io.swarmdns.admin.declare.DeclarationHandler;
 import io.swarmdns.admin.doctor.DoctorHandler;
@@ -43,6 +42,7 @@ import io.swarmdns.admin.view.ViewHandler;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
 import io.swarmdns.admin.zone.ZoneMoveHandler;
 import io.swarmdns.cluster.audit.AuditReader;
+import io.swarmdns.cluster.backup.vault.BackupHistoryReader;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.SettingKey.Kind;
 
@@ -361,7 +361,9 @@ record AdminOperations(
     rows.unary(
             AdminGrpc.getGetBackupHistoryMethod(),
             READ,
-            (_, _) -> new BackupHistoryHandler(context, components.vaults().get()).history())
+            (_, _) ->
+                new BackupHistoryReader(context.clusterSettings(), components.vaults().get())
+                    .history())
         .http("GET backup-history", "Lists all backups and restore drills");
     rows.unary(AdminGrpc.getAddRecipientMethod(), MANAGE, backups::addRecipient)
         .forClusterManagers()

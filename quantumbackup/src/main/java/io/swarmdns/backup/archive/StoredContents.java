@@ -1,5 +1,6 @@
 package io.swarmdns.backup.archive;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 import io.swarmdns.backup.vault.Contents;
@@ -7,6 +8,7 @@ import io.swarmdns.backup.vault.Lineages;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.PointDates;
 import io.swarmdns.proto.BackupPoint;
+import io.swarmdns.proto.EpochKey;
 import io.swarmdns.proto.JournalSegment;
 import io.swarmdns.proto.Lineage;
 import io.swarmdns.proto.SignedPoint;
@@ -14,6 +16,7 @@ import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.OptionalInt;
 
 /// Verifies backup objects and reads their unencrypted metadata. No decryption key is needed.
 public final class StoredContents implements Contents {
@@ -32,6 +35,49 @@ public final class StoredContents implements Contents {
       Journal.check(name, bytes, signer);
     } else {
       Epoch.check(name, bytes, signer);
+    }
+  }
+
+  /// Returns whether a signed object that fails verification belongs to another cluster. The object
+  /// may be truncated. An object of this cluster whose only damage is in the cluster ID does not
+  /// count.
+  @Internal
+  public static boolean isForeign(ObjectName name, byte[] bytes, SignerKeys signer) {
+    var own = signer.getSwarm();
+    var offset = offsetOfClusterId(name, bytes, own.size());
+    if (offset.isEmpty() || ByteString.copyFrom(bytes, offset.getAsInt(), own.size()).equals(own)) {
+      return false;
+    }
+    byte[] corrected = bytes.clone();
+    own.copyTo(corrected, offset.getAsInt());
+    return !new ObjectChecks(signer).isGood(name, corrected);
+  }
+
+  /// Returns whether a signed object claims to belong to a cluster. The object may be truncated.
+  @Internal
+  public static boolean claims(ObjectName name, byte[] bytes, ByteString cluster) {
+    return offsetOfClusterId(name, bytes, cluster.size()).stream()
+        .anyMatch(offset -> ByteString.copyFrom(bytes, offset, cluster.size()).equals(cluster));
+  }
+
+  /// The cluster ID is the first field of an epoch key, and follows the format in the other signed
+  /// objects.
+  private static OptionalInt offsetOfClusterId(ObjectName name, byte[] bytes, int length) {
+    var in = CodedInputStream.newInstance(bytes);
+    try {
+      if (in.readTag() != tag(SignedPoint.POINT_FIELD_NUMBER)) {
+        return OptionalInt.empty();
+      }
+      in.readUInt32(); // skip the field's length
+      boolean isKey = !name.isPoint() && name.span().isEmpty();
+      if (!isKey) {
+        in.skipField(in.readTag());
+      }
+      int field = isKey ? EpochKey.SWARM_FIELD_NUMBER : BackupPoint.SWARM_FIELD_NUMBER;
+      boolean isId = in.readTag() == tag(field) && in.readBytes().size() == length;
+      return isId ? OptionalInt.of(in.getTotalBytesRead() - length) : OptionalInt.empty();
+    } catch (IOException _) {
+      return OptionalInt.empty(); // The bytes end or are malformed before the ID.
     }
   }
 

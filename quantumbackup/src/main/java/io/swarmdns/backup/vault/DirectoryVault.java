@@ -6,6 +6,7 @@ import io.swarmdns.system.WritableDirectories;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
@@ -19,16 +20,18 @@ import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /// A vault in a local or mounted directory. Objects are stored atomically and durably, and are
-/// never overwritten. Safe for use by several threads and processes.
+/// overwritten only to repair them. Safe for use by several threads and processes.
 public final class DirectoryVault extends OwnVault {
   private static final String DRAFTS = "drafts";
   private static final String ASIDE = "damaged";
@@ -48,6 +51,7 @@ public final class DirectoryVault extends OwnVault {
   private final Room allowed;
   private final CapacityCheck capacity;
   private final ExclusiveRename names;
+  private final DirectoryListing listing;
 
   /// Creates a vault without space limits.
   ///
@@ -72,6 +76,7 @@ public final class DirectoryVault extends OwnVault {
     this.directory = directory;
     this.required = required;
     allowed = capacity;
+    listing = new DirectoryListing(directory, required);
     this.capacity = new CapacityCheck(this, capacity);
     names = new ExclusiveRename(directory.resolve(DRAFTS).resolve(LOCK), links);
   }
@@ -115,22 +120,37 @@ public final class DirectoryVault extends OwnVault {
   @Override
   public List<String> parts() throws IOException {
     Path parts = directory.resolve(PARTS);
-    if (!Files.isDirectory(parts)) {
-      return List.of();
-    }
-    try (Stream<Path> files = Files.list(parts)) {
-      return files.map(part -> parts.relativize(part).toString()).sorted().toList();
+    return listing.children(parts).stream()
+        .map(part -> parts.relativize(part).toString())
+        .sorted()
+        .toList();
+  }
+
+  /// @throws UncheckedIOException if the status of the object's file cannot be read
+  @Override
+  public boolean has(ObjectName name) {
+    try {
+      return FileStatus.exists(path(name));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
   @Override
-  public boolean has(ObjectName name) {
-    return Files.exists(path(name));
+  public List<ObjectName> lacking(Collection<ObjectName> objects) throws IOException {
+    var lacking = new ArrayList<ObjectName>();
+    for (ObjectName name : objects) {
+      if (!FileStatus.exists(path(name))) {
+        lacking.add(name);
+      }
+    }
+    return lacking;
   }
 
   @Override
   public boolean hasWhole(ObjectName name) throws IOException {
-    return has(name) && (name.hash().isEmpty() || name.hash().get().equals(hash(name)));
+    return FileStatus.exists(path(name))
+        && (name.hash().isEmpty() || name.hash().get().equals(hash(name)));
   }
 
   @Override
@@ -150,33 +170,27 @@ public final class DirectoryVault extends OwnVault {
   /// Opens an object's file without verifying its content.
   ///
   /// @throws NoSuchFileException if the object does not exist
+  @Override
   public InputStream open(ObjectName name) throws IOException {
     return Files.newInputStream(path(name));
   }
 
   @Override
   public List<ObjectName> list(String start) throws IOException {
-    var names = new ArrayList<ObjectName>();
-    Path below = directory.resolve(start.substring(0, start.lastIndexOf('/') + 1));
-    collectNames(below, start, names);
-    names.sort(null);
-    return names;
+    return listing.names(start);
   }
 
-  /// Unlike `Files.walk`, this does not fail if retention deletes an object at the same time.
-  private void collectNames(Path below, String start, List<ObjectName> names) throws IOException {
-    if (!Files.isDirectory(below)) {
-      return;
+  @Internal
+  @Override
+  public NavigableMap<ObjectName, ListedObject> listAll() throws IOException {
+    var objects = new TreeMap<ObjectName, ListedObject>();
+    for (ObjectName name : list("")) {
+      FileStatus.of(path(name))
+          .ifPresent(file ->
+              objects.put(
+                  name, new ListedObject(file.size(), file.lastModifiedTime().toMillis(), "")));
     }
-    try (var files = Files.newDirectoryStream(below)) {
-      for (Path file : files) {
-        var name = ObjectName.parse(directory.relativize(file).toString());
-        name.filter(found -> found.text().startsWith(start)).ifPresent(names::add);
-        if (name.isEmpty() && !Files.isSymbolicLink(file)) {
-          collectNames(file, start, names);
-        }
-      }
-    }
+    return objects;
   }
 
   /// Returns an object's size in bytes, or 0 if the object does not exist.
@@ -201,8 +215,8 @@ public final class DirectoryVault extends OwnVault {
   }
 
   @Override
-  long nowSeconds() {
-    if (Files.isDirectory(directory)) {
+  long nowSeconds() throws IOException {
+    if (FileStatus.isDirectory(directory)) {
       try (var probe = draft()) {
         return Files.getLastModifiedTime(probe.file).to(TimeUnit.SECONDS);
       } catch (IOException _) {
@@ -215,10 +229,12 @@ public final class DirectoryVault extends OwnVault {
   /// Returns the usable space on the vault's file system, in bytes.
   public long freeBytes() throws IOException {
     Path there = directory;
-    while (!Files.exists(there) && there.getParent() != null) {
+    while (!FileStatus.exists(there) && there.getParent() != null) {
       there = there.getParent();
     }
-    return there.toFile().getUsableSpace();
+    // This call is cheaper than finding the file store, but it also returns 0 after an error.
+    long free = there.toFile().getUsableSpace();
+    return free > 0 ? free : Files.getFileStore(there).getUsableSpace();
   }
 
   @Internal
@@ -259,9 +275,7 @@ public final class DirectoryVault extends OwnVault {
 
   /// Returns the quarantined objects that have not been replaced yet.
   public List<ObjectName> aside() throws IOException {
-    var aside = quarantine().list("");
-    aside.removeIf(this::has);
-    return aside;
+    return lacking(quarantine().list(""));
   }
 
   /// Returns the quarantined objects as a vault.
@@ -272,14 +286,9 @@ public final class DirectoryVault extends OwnVault {
 
   @Override
   public void forgetDrafts(long seconds) throws IOException {
-    Path drafts = directory.resolve(DRAFTS);
-    if (Files.isDirectory(drafts)) {
-      try (var files = Files.newDirectoryStream(drafts, file -> !file.endsWith(LOCK))) {
-        for (Path file : files) {
-          if (isOlder(file, seconds)) {
-            Files.deleteIfExists(file);
-          }
-        }
+    for (Path file : listing.children(directory.resolve(DRAFTS))) {
+      if (!file.endsWith(LOCK) && isOlder(file, seconds)) {
+        Files.deleteIfExists(file);
       }
     }
   }
@@ -307,6 +316,16 @@ public final class DirectoryVault extends OwnVault {
     try (var draft = draft()) {
       draft.write(bytes);
       return draft.keepAs(name);
+    }
+  }
+
+  @Internal
+  @Override
+  public void replace(ObjectName name, byte[] bytes) throws IOException {
+    name.check(bytes);
+    try (var draft = draft()) {
+      draft.write(bytes);
+      draft.replace(name);
     }
   }
 
@@ -409,9 +428,18 @@ public final class DirectoryVault extends OwnVault {
       return true;
     }
 
+    private void replace(ObjectName name) throws IOException {
+      channel.force(true);
+      long replacedBytes = DirectoryVault.this.size(name);
+      Files.move(file, path(name), StandardCopyOption.ATOMIC_MOVE);
+      sync(Objects.requireNonNull(path(name).getParent()));
+      capacity.remove(replacedBytes);
+      capacity.add(size);
+    }
+
     /// Creates a directory and syncs its parents, so that the directory survives a power failure.
     private void makeDurable(Path made) throws IOException {
-      if (!Files.isDirectory(made)) {
+      if (!FileStatus.isDirectory(made)) {
         createDirectories(made);
         for (Path above = made.getParent();
             above != null && above.startsWith(directory);

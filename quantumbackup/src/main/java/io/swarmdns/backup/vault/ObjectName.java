@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -19,6 +20,9 @@ public record ObjectName(String text) implements Comparable<ObjectName> {
   /// The size limit of a restore point.
   public static final int POINT_BYTES_MAX = 16 << 20;
 
+  /// The size limit of any object.
+  @Internal public static final int OBJECT_BYTES_MAX = 1 << 30;
+
   private static final Pattern VALID =
       Pattern.compile(
           "objects/[0-9a-f]{64}|keys/[0-9a-f]{32}|points/([0-9]{1,3}|files-[a-z0-9-]{1,63})/[0-9]{12}"
@@ -28,7 +32,12 @@ public record ObjectName(String text) implements Comparable<ObjectName> {
   static final String OBJECTS = "objects/";
   static final String KEYS = "keys/";
   public static final String POINTS = "points/";
-  static final String JOURNALS = "journal/";
+  @Internal public static final String JOURNALS = "journal/";
+
+  /// The prefixes of all names. An object refers only to later kinds, which are stored first, so a
+  /// listing in this order never has a reference without its target.
+  static final List<String> KINDS = List.of(JOURNALS, POINTS, KEYS, OBJECTS);
+
   private static final String FILES = "files-";
   private static final long SEQUENCE_MAX = 999_999_999_999L;
 
@@ -162,7 +171,7 @@ public record ObjectName(String text) implements Comparable<ObjectName> {
     var expected = hash();
     if (expected.isPresent()
         && !expected.get().equals(HexFormat.of().formatHex(sha256().digest(bytes)))) {
-      throw new IOException(text + " is damaged: its content does not match the hash in its name");
+      throw new DamagedObjectException(this);
     }
   }
 

@@ -2,8 +2,9 @@ package io.swarmdns.backup.vault;
 
 import io.swarmdns.system.Internal;
 import java.io.IOException;
-import java.time.Duration;
+import java.io.InputStream;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -14,6 +15,20 @@ public abstract sealed class OwnVault implements Vault permits DirectoryVault, S
   @Internal public static final long UNKNOWN_LOCK = -1;
 
   OwnVault() {}
+
+  /// Lists all objects with their attributes.
+  @Internal
+  public abstract NavigableMap<ObjectName, ListedObject> listAll() throws IOException;
+
+  /// Opens an object without verifying its content. The stream can end early without an error.
+  ///
+  /// @throws java.nio.file.NoSuchFileException if the object does not exist
+  @Internal
+  public abstract InputStream open(ObjectName name) throws IOException;
+
+  /// Overwrites a damaged object with a verified copy. After a failure, the object is unchanged.
+  @Internal
+  public abstract void replace(ObjectName name, byte[] bytes) throws IOException;
 
   /// Reads at most `bytesMax` bytes from the start of an object, without verifying them.
   abstract byte[] readPrefix(ObjectName name, int bytesMax) throws IOException;
@@ -49,13 +64,19 @@ public abstract sealed class OwnVault implements Vault permits DirectoryVault, S
   @Internal
   public void checkWritable() throws IOException {}
 
-  /// Returns whether an object is still protected against deletion.
-  ///
-  /// @param period the lock period of new objects, for a vault that does not reveal an object's
-  ///   lock
+  /// Whether an object is protected against deletion.
   @Internal
-  public boolean isLocked(ObjectName name, Duration period) throws IOException {
-    return false;
+  public enum LockStatus {
+    LOCKED,
+    UNLOCKED,
+    /// The credentials may not read the lock.
+    UNKNOWN
+  }
+
+  /// @throws java.nio.file.NoSuchFileException if a bucket lacks the object
+  @Internal
+  public LockStatus lockStatus(ObjectName name) throws IOException {
+    return LockStatus.UNLOCKED;
   }
 
   /// Reads an earlier version of an overwritten object, if the vault keeps versions.

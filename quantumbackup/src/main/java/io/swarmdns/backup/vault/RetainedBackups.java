@@ -1,16 +1,18 @@
 package io.swarmdns.backup.vault;
 
 import io.swarmdns.system.Internal;
-import java.io.IOException;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// Determines the restore points and journal segments that a retention policy keeps. The policy
@@ -18,11 +20,11 @@ import java.util.stream.Collectors;
 /// kept if it lies between a kept restore point and the next one of its branch.
 @Internal
 public final class RetainedBackups {
-  private static final int OBJECT_BYTES_MAX = 1 << 30;
+  /// The value of `lockedSinceSeconds` for a vault without locks.
+  public static final long UNLOCKED = Long.MAX_VALUE;
 
-  private final Map<ObjectName, Contents.Point> metadata = new HashMap<>();
-  private final Map<ObjectName, PointDates> dates = new HashMap<>();
-  private final Set<ObjectName> points = new TreeSet<>();
+  private final Map<ObjectName, RestorePoint> candidates = new HashMap<>();
+  private final NavigableSet<ObjectName> points = new TreeSet<>();
 
   /// Whether each segment is kept.
   private final Map<ObjectName, Boolean> segments = new HashMap<>();
@@ -30,39 +32,28 @@ public final class RetainedBackups {
   /// For each owner's preferred branch, whether the restore point at each log index is kept.
   private final Map<String, NavigableMap<Long, Boolean>> preferred = new HashMap<>();
 
-  private final Keeping keeping;
-  private final BackupAges ages;
+  private final Predicate<RestorePoint> isComplete;
+  private final RetentionPolicy policy;
   private final long lockedSinceSeconds;
 
-  /// Reads the metadata of the given restore points, and lists their journals.
-  ///
+  /// @param isComplete tests whether a restore point has all its objects
   /// @param lockedSinceSeconds objects stored after this time could still be under S3 Object Lock
-  /// @throws IOException if a restore point cannot be read
   public RetainedBackups(
-      Vault vault,
-      List<ObjectName> candidates,
-      Contents contents,
-      Keeping keeping,
-      BackupAges ages,
-      long lockedSinceSeconds)
-      throws IOException {
-    this.keeping = keeping;
-    this.ages = ages;
+      Collection<RestorePoint> all,
+      Predicate<RestorePoint> isComplete,
+      Collection<ObjectName> journals,
+      BranchFinder.SegmentReader reader,
+      RetentionPolicy policy,
+      long lockedSinceSeconds) {
+    this.isComplete = isComplete;
+    this.policy = policy;
     this.lockedSinceSeconds = lockedSinceSeconds;
+    all.forEach(point -> candidates.put(point.name(), point));
+    var journalsByOwner = journals.stream().collect(Collectors.groupingBy(ObjectName::owner));
     for (var owner :
-        candidates.stream().collect(Collectors.groupingBy(ObjectName::owner)).entrySet()) {
-      var finder =
-          new BranchFinder(
-              vault.list(ObjectName.JOURNALS + owner.getKey() + "/"),
-              name -> Optional.of(contents.lineage(name, vault.read(name, OBJECT_BYTES_MAX))));
-      for (var name : owner.getValue()) {
-        byte[] bytes = vault.read(name, OBJECT_BYTES_MAX);
-        var point = contents.point(bytes);
-        metadata.put(name, point);
-        dates.put(name, contents.dates(bytes));
-        finder.addPoint(name, point.index(), contents.lineage(name, bytes), dates(name));
-      }
-      var branches = finder.find();
+        all.stream().collect(Collectors.groupingBy(point -> point.name().owner())).entrySet()) {
+      var journal = journalsByOwner.getOrDefault(owner.getKey(), List.of());
+      var branches = RestorePoint.branches(owner.getValue(), journal, reader);
       preferred.put(owner.getKey(), retain(branches.getFirst()));
       for (var branch : branches.subList(1, branches.size())) {
         if (isExpired(branch)) {
@@ -77,7 +68,7 @@ public final class RetainedBackups {
   private boolean isExpired(Branch branch) {
     long seconds = endSeconds(branch);
     return seconds <= lockedSinceSeconds
-        && ages.nowSeconds() - seconds >= keeping.longest().toSeconds();
+        && policy.ages().nowSeconds() - seconds >= policy.keeping().longest().toSeconds();
   }
 
   /// Journal segments have only calendar times, so their age is derived from the age of the last
@@ -87,38 +78,28 @@ public final class RetainedBackups {
         .filter(member -> member.name().isPoint())
         .findFirst()
         .map(point ->
-            createdSeconds(point.name())
+            policy.createdSeconds(candidate(point.name()))
                 + Math.max(0, branch.endMillis() - point.dateMillis()) / 1000)
         .orElse(branch.endMillis() / 1000);
   }
 
-  private PointDates dates(ObjectName point) {
-    return Objects.requireNonNull(dates.get(point));
-  }
-
-  private long createdSeconds(ObjectName point) {
-    return ages.createdSeconds(point, dates(point));
-  }
-
-  private String period(ObjectName point) {
-    return keeping.period(
-        point.sequence(),
-        dates(point).calendarMillis(point) / 1000,
-        ages.nowSeconds() - createdSeconds(point));
+  private RestorePoint candidate(ObjectName point) {
+    return Objects.requireNonNull(candidates.get(point));
   }
 
   private NavigableMap<Long, Boolean> retain(Branch branch) {
-    var all = branch.points();
-    var kept = Retention.kept(all, this::period);
+    var all = branch.points().stream().map(this::candidate).toList();
+    var kept = select(all);
     var byIndex = new TreeMap<Long, Boolean>();
     for (int i = 0; i < all.size(); i++) {
+      var point = all.get(i);
       // The journal of a restore point is written, and locked, until the next point is created.
-      if (i == 0 || createdSeconds(all.get(i - 1)) > lockedSinceSeconds) {
-        kept.add(all.get(i));
+      if (i == 0 || policy.createdSeconds(all.get(i - 1)) > lockedSinceSeconds) {
+        kept.add(point.name());
       }
       // Only an unlinked point of an abandoned history can have a higher index than the newest.
-      long index = Math.min(metadata(all.get(i)).index(), metadata(all.getFirst()).index());
-      byIndex.merge(index, kept.contains(all.get(i)), Boolean::logicalOr);
+      long index = Math.min(point.index(), all.getFirst().index());
+      byIndex.merge(index, kept.contains(point.name()), Boolean::logicalOr);
     }
     points.addAll(kept);
     var covered =
@@ -133,7 +114,24 @@ public final class RetainedBackups {
     return byIndex;
   }
 
-  private static boolean followsKeptPoint(ObjectName segment, NavigableMap<Long, Boolean> byIndex) {
+  /// An incomplete backup displaces no complete one. The newest complete backup also keeps all
+  /// later ones, because a restore needs their journals.
+  private Set<ObjectName> select(List<RestorePoint> newestFirst) {
+    var kept = new HashSet<>(policy.select(newestFirst));
+    var complete = newestFirst.stream().filter(isComplete).toList();
+    if (!complete.isEmpty()) {
+      kept.addAll(policy.select(complete));
+      newestFirst
+          .subList(0, newestFirst.indexOf(complete.getFirst()) + 1)
+          .forEach(point -> kept.add(point.name()));
+    }
+    return kept;
+  }
+
+  /// Returns whether a segment has entries between a kept restore point and the next restore point.
+  ///
+  /// @param byIndex whether the restore point at each log index is kept
+  public static boolean followsKeptPoint(ObjectName segment, NavigableMap<Long, Boolean> byIndex) {
     var span = segment.span().orElseThrow();
     var before = byIndex.floorKey(span.after());
     return byIndex.isEmpty() // the first restore point might not have arrived yet
@@ -142,12 +140,8 @@ public final class RetainedBackups {
             .containsValue(true);
   }
 
-  Contents.Point metadata(ObjectName point) {
-    return Objects.requireNonNull(metadata.get(point));
-  }
-
   /// Returns the restore points to keep.
-  public Set<ObjectName> points() {
+  public NavigableSet<ObjectName> points() {
     return points;
   }
 
@@ -155,15 +149,20 @@ public final class RetainedBackups {
   /// judged by its indexes.
   public boolean needs(ObjectName segment) {
     var isKept = segments.get(segment);
-    return isKept != null
-        ? isKept
-        : followsKeptPoint(segment, preferred.getOrDefault(segment.owner(), new TreeMap<>()));
+    return isKept != null ? isKept : followsKeptPoint(segment, preferredOf(segment));
+  }
+
+  private NavigableMap<Long, Boolean> preferredOf(ObjectName segment) {
+    return preferred.getOrDefault(segment.owner(), new TreeMap<>());
+  }
+
+  /// Returns whether a known restore point precedes a segment.
+  boolean followsPoint(ObjectName segment) {
+    return preferredOf(segment).floorKey(segment.span().orElseThrow().after()) != null;
   }
 
   /// Returns whether a segment continues only restore points that have expired.
   boolean followsExpiredPoint(ObjectName segment) {
-    var byIndex = preferred.getOrDefault(segment.owner(), new TreeMap<>());
-    return byIndex.floorKey(segment.span().orElseThrow().after()) != null
-        && !followsKeptPoint(segment, byIndex);
+    return followsPoint(segment) && !followsKeptPoint(segment, preferredOf(segment));
   }
 }

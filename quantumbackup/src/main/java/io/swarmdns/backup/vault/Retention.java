@@ -1,25 +1,23 @@
 package io.swarmdns.backup.vault;
 
+import io.swarmdns.proto.Lineage;
 import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.TreeSet;
 
 /// Deletes the objects that a vault's retention policy no longer covers. No request can make a
 /// vault delete an object earlier.
 ///
 /// A restore point is deleted together with the journal segments between it and the next restore
 /// point. An unreferenced object is deleted only when it is more than a day old, because it may
-/// belong to a backup in progress. If the vault locks its objects, everything is kept at least for
-/// the lock period.
+/// belong to a backup in progress. It stays while an unreadable restore point or another cluster
+/// could need it. If the vault locks its objects, everything is kept at least for the lock period.
 public final class Retention {
   /// The number of bytes at the start of a journal segment that suffice to identify its epoch key.
   public static final int BEGINNING_BYTES = 1024;
@@ -31,78 +29,83 @@ public final class Retention {
   private static final Duration ASIDE = Duration.ofDays(30);
 
   private final OwnVault vault;
-  private final Contents contents;
+  private final Inventory inventory;
   private final long nowSeconds;
 
   /// The age up to which an object is kept even if no restore point refers to it.
   private final long unnamedSeconds;
 
-  private final Set<ObjectName> deletable;
-  private final Set<ObjectName> needed = new HashSet<>();
   private final RetainedBackups retained;
+  private final Set<ObjectName> objectsOfRetained = new HashSet<>();
+  private final Set<ObjectName> objectsOfExpired = new HashSet<>();
+  private final Set<ObjectName> expired = new TreeSet<>();
 
   /// @param nowSeconds the time by the clock that dates the files of the vault
-  private Retention(
-      OwnVault vault, Keeping keeping, Contents contents, BackupAges ages, long nowSeconds)
+  private Retention(OwnVault vault, Inventory inventory, RetentionPolicy policy, long nowSeconds)
       throws IOException {
     this.vault = vault;
-    this.contents = contents;
+    this.inventory = inventory;
     this.nowSeconds = nowSeconds;
     long lockSeconds = vault.lockSeconds();
     unnamedSeconds = Math.max(UNNAMED.toSeconds(), lockSeconds);
     long lockedSinceSeconds =
-        lockSeconds > 0 ? ages.nowSeconds() - lockSeconds - UNNAMED.toSeconds() : Long.MAX_VALUE;
-    var points = vault.list(ObjectName.POINTS);
-    retained = new RetainedBackups(vault, points, contents, keeping, ages, lockedSinceSeconds);
-    deletable = new HashSet<>(points);
-    deletable.removeAll(retained.points());
-    retained.points().forEach(point -> needed.addAll(retained.metadata(point).objects()));
+        lockSeconds > 0
+            ? policy.ages().nowSeconds() - lockSeconds - UNNAMED.toSeconds()
+            : RetainedBackups.UNLOCKED;
+    var points = inventory.points();
+    retained =
+        new RetainedBackups(
+            points,
+            inventory::isComplete,
+            inventory.segments(),
+            inventory,
+            policy,
+            lockedSinceSeconds);
+    for (var point : points) {
+      if (retained.points().contains(point.name())) {
+        objectsOfRetained.addAll(point.objects());
+      } else {
+        expired.add(point.name());
+        objectsOfExpired.addAll(point.objects());
+      }
+    }
   }
 
   /// Returns the restore points that the retention policy keeps.
   public static Set<ObjectName> kept(
       Collection<ObjectName> points, Keeping keeping, long nowSeconds) {
-    return kept(
-        points,
-        point -> keeping.period(point.sequence(), point.sequence(), nowSeconds - point.sequence()));
+    var undated =
+        points.stream()
+            .distinct()
+            .map(name ->
+                new RestorePoint(name, 0, Lineage.getDefaultInstance(), PointDates.NONE, List.of()))
+            .toList();
+    return new RetentionPolicy(keeping, BackupAges.byCalendar(nowSeconds)).select(undated);
   }
 
-  static Set<ObjectName> kept(Collection<ObjectName> points, Function<ObjectName, String> periods) {
-    var kept = new HashSet<ObjectName>();
-    // For each owner, the period of the previously visited (newer) restore point.
-    Map<String, String> lastPeriod = new HashMap<>();
-    for (var point : points.stream().sorted(Comparator.reverseOrder()).toList()) {
-      String period = periods.apply(point);
-      String last = lastPeriod.put(point.owner(), period);
-      boolean newest = last == null;
-      if (newest || (!period.isEmpty() && !period.equals(last))) {
-        kept.add(point);
-      }
-    }
-    return kept;
-  }
-
-  /// Determines which objects a vault must keep, without deleting anything.
+  /// Determines which objects a vault must keep, without deleting anything. The vault must belong
+  /// to a single cluster, because this method verifies no signature.
   ///
   /// @throws IOException if a restore point cannot be read, because the objects that it needs are
   ///   then unknown
   public static Retention look(OwnVault vault, Keeping keeping, Contents contents, long nowSeconds)
       throws IOException {
-    return new Retention(vault, keeping, contents, BackupAges.byCalendar(nowSeconds), nowSeconds);
+    var policy = new RetentionPolicy(keeping, BackupAges.byCalendar(nowSeconds));
+    return new Retention(vault, UnverifiedInventory.of(vault, contents), policy, nowSeconds);
   }
 
-  /// Determines the objects to keep without the calendar. The vault's own clock decides the age of
+  /// Determines which of a cluster's objects to keep. The vault's own clock decides the age of
   /// unreferenced objects, because that clock has dated them.
   @Internal
-  public static Retention look(OwnVault vault, Keeping keeping, Contents contents, BackupAges ages)
+  public static Retention look(OwnVault vault, Inventory inventory, RetentionPolicy policy)
       throws IOException {
-    return new Retention(vault, keeping, contents, ages, vault.nowSeconds());
+    return new Retention(vault, inventory, policy, vault.nowSeconds());
   }
 
   /// Returns the restore points that [#apply] deletes.
   @Internal
   public List<ObjectName> expiredPoints() {
-    return deletable.stream().sorted().toList();
+    return List.copyOf(expired);
   }
 
   /// Returns whether a journal segment must be kept.
@@ -115,26 +118,31 @@ public final class Retention {
   /// @return the number of deleted objects
   public int apply() throws IOException {
     vault.forgetDrafts(nowSeconds - UNNAMED.toSeconds());
-    vault.forgetAside(nowSeconds - ASIDE.toSeconds());
+    if (!inventory.isShared()) {
+      vault.forgetAside(nowSeconds - ASIDE.toSeconds());
+    }
     // This order is safe if the run is interrupted. Journal segments are deleted before their
     // restore point, or they would appear to belong to the previous one. A restore point is deleted
     // before the objects that it refers to.
+    var segments = delete(ObjectName.JOURNALS, this::isObsoleteSegment);
+    int count = segments.size();
+    count += delete(ObjectName.POINTS, expired::contains).size();
+    count += delete(ObjectName.OBJECTS, this::isObsoleteData).size();
+    var keys = unusedKeys(segments);
+    return count + delete(ObjectName.KEYS, name -> keys.contains(name) && isOld(name)).size();
+  }
 
-    int count =
-        delete(
-            ObjectName.JOURNALS,
-            name -> !needs(name) && (retained.followsExpiredPoint(name) || isOld(name)));
-    count += delete(ObjectName.POINTS, deletable::contains);
-    var expired = new HashSet<ObjectName>();
-    deletable.forEach(point -> expired.addAll(retained.metadata(point).objects()));
-    count +=
-        delete(
-            ObjectName.OBJECTS,
-            name -> !needed.contains(name) && (expired.contains(name) || isOld(name)));
-    var keys = new HashSet<>(vault.list(ObjectName.KEYS));
-    keys.removeAll(needed);
-    keys.removeAll(keysOfJournals(keys));
-    return count + delete(ObjectName.KEYS, name -> keys.contains(name) && isOld(name));
+  private boolean isObsoleteSegment(ObjectName name) throws IOException {
+    boolean mayFollowUnknownPoint = inventory.hasUnknownPoints() && !retained.followsPoint(name);
+    return !needs(name)
+        && !mayFollowUnknownPoint
+        && (retained.followsExpiredPoint(name) || isOld(name));
+  }
+
+  private boolean isObsoleteData(ObjectName name) throws IOException {
+    boolean mayHaveUnknownUser = inventory.hasUnknownPoints() || inventory.isShared();
+    return !objectsOfRetained.contains(name)
+        && (objectsOfExpired.contains(name) || (!mayHaveUnknownUser && isOld(name)));
   }
 
   /// Decides whether an object should be deleted.
@@ -143,31 +151,30 @@ public final class Retention {
     boolean isObsolete(ObjectName name) throws IOException;
   }
 
-  private int delete(String start, DeletionRule judgement) throws IOException {
-    int count = 0;
-    for (var name : vault.list(start)) {
-      if (judgement.isObsolete(name)) {
+  private Set<ObjectName> delete(String start, DeletionRule rule) throws IOException {
+    var deleted = new HashSet<ObjectName>();
+    for (var name : inventory.owned(start)) {
+      if (rule.isObsolete(name)) {
         vault.delete(name);
-        count++;
+        deleted.add(name);
       }
     }
-    return count;
+    return deleted;
   }
 
-  /// Finds out which of the epoch keys in `keys` are used by journal segments. The result contains
-  /// every such key, and can also contain other keys in use. Reading stops as soon as all of `keys`
-  /// are found.
-  private Set<ObjectName> keysOfJournals(Set<ObjectName> keys) throws IOException {
-    var found = new HashSet<ObjectName>();
-    if (!keys.isEmpty()) {
-      for (var name : vault.list(ObjectName.JOURNALS)) {
-        found.add(contents.keyOfJournal(vault.readPrefix(name, BEGINNING_BYTES)));
-        if (found.containsAll(keys)) {
-          break;
-        }
+  /// Returns the epoch keys that no remaining restore point or journal segment can need.
+  private Set<ObjectName> unusedKeys(Set<ObjectName> deletedSegments) throws IOException {
+    if (inventory.hasUnknownPoints() || inventory.hasUnknownSegments()) {
+      return Set.of();
+    }
+    var keys = new HashSet<>(inventory.owned(ObjectName.KEYS));
+    keys.removeAll(objectsOfRetained);
+    for (var segment : inventory.owned(ObjectName.JOURNALS)) {
+      if (!keys.isEmpty() && !deletedSegments.contains(segment)) {
+        inventory.keyOf(segment).ifPresent(keys::remove);
       }
     }
-    return found;
+    return keys;
   }
 
   private boolean isOld(ObjectName name) throws IOException {

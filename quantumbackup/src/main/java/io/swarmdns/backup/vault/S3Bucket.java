@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.TrustManager;
@@ -43,6 +44,7 @@ final class S3Bucket {
   private static final long YEAR_DAYS = 366;
   private static final int BAD_REQUEST = 400;
   private static final int NOT_IMPLEMENTED = 501;
+  private static final Pattern TRANSIENT_CODE = Pattern.compile("Timeout|Token|Expired");
 
   private final VaultPlace.Bucket place;
   private final S3Client client;
@@ -160,14 +162,28 @@ final class S3Bucket {
           .map(TimeUnit.DAYS::toSeconds)
           .orElse(0L);
     } catch (S3Exception e) {
-      if (e.statusCode() >= HttpURLConnection.HTTP_INTERNAL_ERROR
-          && e.statusCode() != HttpURLConnection.HTTP_NOT_IMPLEMENTED) {
+      if (e.statusCode() == HttpURLConnection.HTTP_FORBIDDEN) {
+        return OwnVault.UNKNOWN_LOCK;
+      }
+      if (!deniesFeature(e)) {
         throw failure(e);
       }
-      return e.statusCode() == HttpURLConnection.HTTP_FORBIDDEN ? OwnVault.UNKNOWN_LOCK : 0;
+      return 0;
     } catch (SdkException e) {
       throw failure(e);
     }
+  }
+
+  /// Returns whether an error states that the store or the bucket lacks the requested feature.
+  /// Amazon S3 also uses status 400 for timeouts and expired tokens.
+  static boolean deniesFeature(S3Exception e) {
+    var code = e.awsErrorDetails() == null ? "" : String.valueOf(e.awsErrorDetails().errorCode());
+    return switch (e.statusCode()) {
+      case BAD_REQUEST -> !TRANSIENT_CODE.matcher(code).find();
+      case HttpURLConnection.HTTP_NOT_FOUND, HttpURLConnection.HTTP_BAD_METHOD, NOT_IMPLEMENTED ->
+          true;
+      default -> false;
+    };
   }
 
   private static long days(DefaultRetention lock) {

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
@@ -71,11 +72,15 @@ final class S3Checks {
     }
   }
 
-  /// Without `s3:GetObjectRetention`, the end of the lock is estimated from the object's age.
-  Instant lockedUntil(ObjectName name, HeadObjectResponse head, Duration period)
-      throws IOException {
+  private OwnVault.LockStatus lockedUntil(@Nullable Instant end) {
+    return end != null && end.isAfter(bucket.now())
+        ? OwnVault.LockStatus.LOCKED
+        : OwnVault.LockStatus.UNLOCKED;
+  }
+
+  OwnVault.LockStatus lockStatus(ObjectName name, HeadObjectResponse head) throws IOException {
     if (head.objectLockRetainUntilDate() != null) {
-      return head.objectLockRetainUntilDate();
+      return lockedUntil(head.objectLockRetainUntilDate());
     }
     try {
       var lock =
@@ -83,14 +88,15 @@ final class S3Checks {
               .client()
               .getObjectRetention(request -> request.bucket(bucket.name()).key(bucket.key(name)))
               .retention();
-      return lock == null || lock.retainUntilDate() == null ? Instant.MIN : lock.retainUntilDate();
+      return lockedUntil(lock == null ? null : lock.retainUntilDate());
     } catch (S3Exception e) {
-      return switch (e.statusCode()) {
-        case HttpURLConnection.HTTP_FORBIDDEN, HttpURLConnection.HTTP_NOT_IMPLEMENTED ->
-            head.lastModified().plus(period);
-        case HttpURLConnection.HTTP_BAD_REQUEST, HttpURLConnection.HTTP_NOT_FOUND -> Instant.MIN;
-        default -> throw bucket.failure(e);
-      };
+      if (e.statusCode() == HttpURLConnection.HTTP_FORBIDDEN) {
+        return OwnVault.LockStatus.UNKNOWN;
+      }
+      if (!S3Bucket.deniesFeature(e)) {
+        throw bucket.failure(e);
+      }
+      return OwnVault.LockStatus.UNLOCKED;
     } catch (SdkException e) {
       throw bucket.failure(e);
     }

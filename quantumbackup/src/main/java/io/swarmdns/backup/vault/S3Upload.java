@@ -21,12 +21,19 @@ final class S3Upload {
   private final String key;
   private final byte[] bytes;
   private final int partBytes;
+  private final Mode mode;
+
+  enum Mode {
+    CREATE,
+    REPLACE
+  }
 
   /// Prepares an upload.
   ///
   /// @param partBytes the part size; a larger object is sent as a multipart upload
-  S3Upload(S3Bucket bucket, ObjectName name, byte[] bytes, int partBytes) {
+  S3Upload(S3Bucket bucket, ObjectName name, byte[] bytes, int partBytes, Mode mode) {
     this.bucket = bucket;
+    this.mode = mode;
     this.key = bucket.key(name);
     this.bytes = bytes;
     this.partBytes = partBytes;
@@ -35,7 +42,7 @@ final class S3Upload {
   /// Uploads the object.
   ///
   /// @return whether the store confirmed the checksum; if not, the object may still be intact
-  /// @throws SdkException if the upload failed or an object with this name already exists
+  /// @throws SdkException if the upload failed or a new object's name is already in use
   boolean run() {
     return bucket.adapt(
         features -> bytes.length > partBytes ? sendInParts(features) : send(features));
@@ -81,8 +88,8 @@ final class S3Upload {
     return days == 0 ? null : bucket.now().plus(Duration.ofDays(days));
   }
 
-  private static @Nullable String ifNone(S3Features features) {
-    return features.conditions() ? "*" : null;
+  private @Nullable String ifNone(S3Features features) {
+    return features.conditions() && mode == Mode.CREATE ? "*" : null;
   }
 
   private boolean send(S3Features features) {

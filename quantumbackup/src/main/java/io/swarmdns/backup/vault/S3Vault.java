@@ -2,14 +2,16 @@ package io.swarmdns.backup.vault;
 
 import io.swarmdns.system.Internal;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
 import java.security.MessageDigest;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -73,7 +75,29 @@ public final class S3Vault extends OwnVault {
   /// Lists objects, including deleted objects of which the bucket still has a version.
   @Override
   public List<ObjectName> list(String start) throws IOException {
-    return versions.names(start);
+    return List.copyOf(versions.list(start).keySet());
+  }
+
+  @Internal
+  @Override
+  public NavigableMap<ObjectName, ListedObject> listAll() throws IOException {
+    var objects = new TreeMap<ObjectName, ListedObject>();
+    for (String kind : ObjectName.KINDS) { // An empty prefix would also list the sub-vaults.
+      objects.putAll(versions.list(kind));
+    }
+    return objects;
+  }
+
+  @Internal
+  @Override
+  public InputStream open(ObjectName name) throws IOException {
+    return find(
+        name,
+        version ->
+            bucket
+                .client()
+                .getObject(request ->
+                    request.bucket(bucket.name()).key(bucket.key(name)).versionId(version)));
   }
 
   /// Returns whether an object can be read, if necessary from an earlier version.
@@ -231,9 +255,9 @@ public final class S3Vault extends OwnVault {
 
   @Internal
   @Override
-  public boolean isLocked(ObjectName name, Duration period) throws IOException {
-    var head = head(name);
-    return head.isPresent() && checks.lockedUntil(name, head.get(), period).isAfter(bucket.now());
+  public LockStatus lockStatus(ObjectName name) throws IOException {
+    return checks.lockStatus(
+        name, head(name).orElseThrow(() -> new NoSuchFileException(address(name))));
   }
 
   /// Deletes an object, including all of its versions if the credentials allow that. A locked
@@ -261,7 +285,7 @@ public final class S3Vault extends OwnVault {
       return false;
     }
     try {
-      if (!new S3Upload(bucket, name, bytes, partBytes).run()) {
+      if (!new S3Upload(bucket, name, bytes, partBytes, S3Upload.Mode.CREATE).run()) {
         compare(name, bytes);
       }
       return true;
@@ -271,6 +295,15 @@ public final class S3Vault extends OwnVault {
         return false;
       }
       throw bucket.failure(e);
+    }
+  }
+
+  @Internal
+  @Override
+  public void replace(ObjectName name, byte[] bytes) throws IOException {
+    name.check(bytes);
+    if (!bucket.call(new S3Upload(bucket, name, bytes, partBytes, S3Upload.Mode.REPLACE)::run)) {
+      compare(name, bytes);
     }
   }
 

@@ -2,17 +2,21 @@ package io.swarmdns.backup.vault;
 
 import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.NavigableSet;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.CommonPrefix;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
@@ -28,8 +32,6 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 /// it. Thread-safe.
 final class S3Versions {
   private static final System.Logger LOG = System.getLogger(S3Versions.class.getName());
-  private static final int TOO_MANY_REQUESTS = 429;
-  private static final int NOT_IMPLEMENTED = 501;
 
   /// Matches the error messages for a locked object from Amazon S3, Ceph and MinIO. The stores have
   /// no specific error code for this case.
@@ -54,7 +56,7 @@ final class S3Versions {
   /// @param isDeleteMarker whether this version marks the object as deleted
   /// @param isLatest whether this is the current version
   record Version(
-      String key, String id, boolean isDeleteMarker, boolean isLatest, Instant modified) {
+      String key, String id, boolean isDeleteMarker, boolean isLatest, ListedObject attributes) {
     /// The version ID of an object that was stored while versioning was off.
     private static final String NULL_ID = "null"; // S3 uses this literal string
 
@@ -68,22 +70,22 @@ final class S3Versions {
     this.bucket = bucket;
   }
 
-  /// Returns the sorted names of the objects with this prefix, including deleted objects that still
-  /// have a readable version.
-  List<ObjectName> names(String start) throws IOException {
-    var all = new TreeSet<ObjectName>();
+  /// Lists the objects with this prefix, including deleted objects that still have a readable
+  /// version.
+  NavigableMap<ObjectName, ListedObject> list(String start) throws IOException {
+    var all = new TreeMap<ObjectName, ListedObject>();
     boolean answered = listingSupport != ListingSupport.NONE && addAll(start, all);
     if (answered && listingSupport == ListingSupport.WHOLE) {
-      return List.copyOf(all);
+      return all;
     }
     var visible = visible(start);
-    if (!visible.isEmpty() && all.containsAll(visible)) {
+    if (!visible.isEmpty() && all.keySet().containsAll(visible.keySet())) {
       listingSupport = ListingSupport.WHOLE;
     } else if (!answered || (all.isEmpty() && !visible.isEmpty())) {
       listingSupport = ListingSupport.NONE;
     }
-    all.addAll(visible);
-    return List.copyOf(all);
+    all.putAll(visible);
+    return all;
   }
 
   /// Returns the distinct path components that follow this prefix in the bucket's keys, including
@@ -94,57 +96,74 @@ final class S3Versions {
     Stream<String> keys =
         versions.isPresent()
             ? versions.get().stream().map(Version::key)
-            : bucket.call(() ->
-                bucket
-                    .client()
-                    .listObjectsV2Paginator(
-                        request -> request.bucket(bucket.name()).prefix(above).delimiter("/"))
-                    .commonPrefixes()
-                    .stream()
-                    .map(CommonPrefix::prefix));
+            : bucket
+                .call(() ->
+                    bucket
+                        .client()
+                        .listObjectsV2Paginator(
+                            request -> request.bucket(bucket.name()).prefix(above).delimiter("/"))
+                        .commonPrefixes()
+                        .stream()
+                        .map(CommonPrefix::prefix)
+                        .toList())
+                .stream();
     return keys.map(key -> key.substring(above.length()).replaceFirst("/.*", ""))
         .distinct()
         .sorted()
         .toList();
   }
 
-  private List<ObjectName> visible(String start) throws IOException {
-    return bucket.call(() ->
-        bucket
-            .client()
-            .listObjectsV2Paginator(
-                request -> request.bucket(bucket.name()).prefix(bucket.place().prefix() + start))
-            .contents()
-            .stream()
-            .flatMap(object -> bucket.parse(object.key()).stream())
-            .toList());
+  private Map<ObjectName, ListedObject> visible(String start) throws IOException {
+    return bucket.call(() -> {
+      var objects = new HashMap<ObjectName, ListedObject>();
+      var pages =
+          bucket
+              .client()
+              .listObjectsV2Paginator(
+                  request -> request.bucket(bucket.name()).prefix(bucket.place().prefix() + start));
+      for (var object : pages.contents()) {
+        var attributes =
+            attributes(object.size(), object.lastModified(), object.storageClassAsString());
+        bucket.parse(object.key()).ifPresent(name -> objects.put(name, attributes));
+      }
+      return objects;
+    });
   }
 
-  /// Adds the names from the version listing to `names`.
+  private static ListedObject attributes(
+      @Nullable Long size, @Nullable Instant modified, @Nullable String storageClass) {
+    return new ListedObject(
+        size == null ? 0 : size,
+        modified == null ? 0 : modified.toEpochMilli(),
+        storageClass == null ? "" : storageClass);
+  }
+
+  /// Adds the objects from the version listing to `objects`.
   ///
   /// @return false if the store does not list versions, or the versions of deleted objects are not
   ///   readable
-  private boolean addAll(String start, NavigableSet<ObjectName> names) throws IOException {
+  private boolean addAll(String start, Map<ObjectName, ListedObject> objects) throws IOException {
     var versions = versions(start);
     if (versions.isEmpty()) {
       return false;
     }
-    var seen = new TreeSet<String>();
+    var seen = new HashMap<String, Version>();
     var hidden = new ArrayList<Version>();
     for (var version : versions.get()) {
       if (version.isLatest && !version.isDeleteMarker) {
-        seen.add(version.key);
+        seen.put(version.key, version);
       }
     }
     for (var version : versions.get()) {
-      if (!version.isDeleteMarker && seen.add(version.key)) {
+      if (!version.isDeleteMarker && seen.putIfAbsent(version.key, version) == null) {
         hidden.add(version);
       }
     }
     if (!hidden.isEmpty() && !reportHidden(hidden)) {
       return false;
     }
-    seen.forEach(key -> bucket.parse(key).ifPresent(names::add));
+    seen.forEach((key, version) ->
+        bucket.parse(key).ifPresent(name -> objects.put(name, version.attributes)));
     return true;
   }
 
@@ -185,9 +204,10 @@ final class S3Versions {
 
   /// Returns whether the store rejected the request permanently, so that a retry would fail too.
   private static boolean isRefusal(SdkException e) {
-    int status = e instanceof S3Exception answer ? answer.statusCode() : 0;
-    return (status >= 400 && status < 500 && status != TOO_MANY_REQUESTS)
-        || status == NOT_IMPLEMENTED;
+    return e instanceof S3Exception answer
+        && (answer.statusCode() == HttpURLConnection.HTTP_FORBIDDEN
+            || answer.statusCode() == HttpURLConnection.HTTP_UNAUTHORIZED
+            || S3Bucket.deniesFeature(answer));
   }
 
   /// Lists all versions of the objects with this prefix, newest first for each object. The result
@@ -209,7 +229,7 @@ final class S3Versions {
                                   marker.versionId(),
                                   true,
                                   Boolean.TRUE.equals(marker.isLatest()),
-                                  marker.lastModified())),
+                                  attributes(null, marker.lastModified(), null))),
                       page.versions().stream()
                           .map(version ->
                               new Version(
@@ -217,11 +237,14 @@ final class S3Versions {
                                   version.versionId(),
                                   false,
                                   Boolean.TRUE.equals(version.isLatest()),
-                                  version.lastModified()))))
+                                  attributes(
+                                      version.size(),
+                                      version.lastModified(),
+                                      version.storageClassAsString())))))
               .sorted(
                   Comparator.comparing(Version::key)
                       .thenComparing(version -> !version.isLatest)
-                      .thenComparing(Comparator.comparing(Version::modified).reversed()))
+                      .thenComparingLong(version -> -version.attributes.modifiedMillis()))
               .collect(Collectors.toList()));
     } catch (SdkException e) {
       if (isRefusal(e)) {

@@ -161,13 +161,14 @@ class VaultRepairTest {
 
   @Test
   void aNewVaultCopiesPointsWithinItsRetention() throws Exception {
-    save(first, NOW - 40 * DAY, 10, signer); // too old
-    save(first, NOW - 2 * DAY, 20, signer);
-    save(first, NOW - 2 * DAY + 60, 30, signer); // the last point of that day
-    save(first, NOW, 40, signer);
+    save(first, NOW - 50 * DAY, 5, signer); // too old
+    save(first, NOW - 40 * DAY, 10, signer); // current until three days ago
+    save(first, NOW - 3 * DAY, 20, signer);
+    save(first, NOW - 3 * DAY + 60, 30, signer); // the last point of that day
+    save(first, NOW - 2 * DAY, 40, signer);
     var second = vault("second");
-    assertEquals(2, completion(second, first).inherit(0, KEEPING, NOW));
-    assertCanBeRestored(second, 2);
+    assertEquals(3, completion(second, first).inherit(0, KEEPING, NOW));
+    assertCanBeRestored(second, 3);
     assertEquals(0, completion(second, first).inherit(0, KEEPING, NOW));
   }
 

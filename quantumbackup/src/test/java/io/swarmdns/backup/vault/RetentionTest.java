@@ -49,10 +49,10 @@ class RetentionTest {
   void hourlyPointsOfTwoYearsAreKeptLessAndLessOften() {
     var kept = Retention.kept(hourly(730), KEEPING, NOW);
     assertEquals(24, count(kept, 0, DAY));
-    assertTrue(Math.abs(29 - count(kept, DAY, 30 * DAY)) <= 1);
+    assertTrue(Math.abs(30 - count(kept, DAY, 30 * DAY)) <= 1);
     assertTrue(Math.abs(4 - count(kept, 30 * DAY, 60 * DAY)) <= 1);
     assertTrue(Math.abs(10 - count(kept, 60 * DAY, 365 * DAY)) <= 1);
-    assertEquals(0, count(kept, 365 * DAY, 730 * DAY));
+    assertEquals(0, count(kept, 365 * DAY + HOUR, 730 * DAY));
   }
 
   private static long count(Set<ObjectName> kept, long from, long to) {
@@ -71,7 +71,7 @@ class RetentionTest {
       points.add(ObjectName.ofPoint(0, NOW + hour * HOUR));
       kept = Retention.kept(points, KEEPING, NOW + hour * HOUR);
     }
-    assertEquals(24 + 29 + 5 + 2, kept.size(), 2);
+    assertEquals(25 + 30 + 5 + 2, kept.size(), 2);
   }
 
   @Test
@@ -79,6 +79,15 @@ class RetentionTest {
     var old = ObjectName.ofPoint(3, NOW - 900 * DAY);
     assertTrue(
         Retention.kept(List.of(old, ObjectName.ofPoint(0, NOW)), KEEPING, NOW).contains(old));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, true", "364, true", "365, false"})
+  void aBackupAgesFromTheCreationOfItsSuccessor(int successorAgeDays, boolean isKept) {
+    var quiet = ObjectName.ofPoint(0, NOW - 900 * DAY);
+    var successor = ObjectName.ofPoint(0, NOW - successorAgeDays * DAY);
+
+    assertEquals(isKept, Retention.kept(List.of(quiet, successor), KEEPING, NOW).contains(quiet));
   }
 
   @Test
@@ -97,9 +106,9 @@ class RetentionTest {
       DirectoryVault vault, long retentionSeconds, long calendarSeconds) throws IOException {
     return Retention.look(
             vault,
-            KEEPING,
-            new Lines(),
-            new BackupAges(retentionSeconds, calendarSeconds, (_, date) -> date))
+            UnverifiedInventory.of(vault, new Lines()),
+            new RetentionPolicy(
+                KEEPING, new BackupAges(retentionSeconds, calendarSeconds, (_, date) -> date)))
         .expiredPoints();
   }
 
@@ -188,7 +197,7 @@ class RetentionTest {
     long day = NOW - 10 * DAY - NOW % DAY;
     put(vault, ObjectName.ofPoint(3, day), "100"); // only the last point of a day is kept
     put(vault, ObjectName.ofPoint(3, day + HOUR), "200");
-    put(vault, ObjectName.ofPoint(3, NOW - HOUR), "300");
+    put(vault, ObjectName.ofPoint(3, NOW - 2 * DAY), "300");
     var journals = new ArrayList<ObjectName>();
     var keys = new ArrayList<ObjectName>();
     for (int after = 50; after <= 300; after += 50) {
@@ -234,7 +243,7 @@ class RetentionTest {
     var shared = object(vault, "shared", NOW);
     var journal = ObjectName.ofJournal(0, 1, 7, 8);
     put(vault, ObjectName.ofPoint(0, NOW - 400 * DAY), "7\n" + own + "\n" + shared);
-    put(vault, ObjectName.ofPoint(0, NOW), "9\n" + shared);
+    put(vault, ObjectName.ofPoint(0, NOW - 399 * DAY), "9\n" + shared);
     put(vault, journal, "");
     age(journal, NOW);
 
@@ -348,13 +357,14 @@ class RetentionTest {
     put(vault, ObjectName.ofPoint(0, NOW), "20");
     put(vault, abandoned, "30");
 
+    var inventory = UnverifiedInventory.of(vault, new Forks());
     var retained =
         new RetainedBackups(
-            vault,
-            vault.list(ObjectName.POINTS),
-            new Forks(),
-            KEEPING,
-            BackupAges.byCalendar(NOW),
+            inventory.points(),
+            _ -> true,
+            inventory.segments(),
+            inventory,
+            new RetentionPolicy(KEEPING, BackupAges.byCalendar(NOW)),
             NOW - lockDays * DAY);
 
     assertEquals(isKept, retained.points().contains(abandoned));

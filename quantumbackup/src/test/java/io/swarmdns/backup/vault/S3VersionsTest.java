@@ -201,6 +201,7 @@ class S3VersionsTest {
       deleteByHand(vault, old); // as earlier releases did
       store.pass(Duration.ofDays(3));
       var newest = save(vault, store.nowSeconds());
+      store.pass(Duration.ofDays(3));
       retain(vault, store);
       assertEquals(List.of(newest), vault.list("points/"));
       assertEquals(2, store.size());
@@ -269,6 +270,7 @@ class S3VersionsTest {
       var old = save(vault, store.nowSeconds());
       store.pass(Duration.ofDays(3));
       var newest = save(vault, store.nowSeconds());
+      store.pass(Duration.ofDays(3));
       if (missing == Permission.GET_VERSION) {
         deleteByHand(vault, old);
       }

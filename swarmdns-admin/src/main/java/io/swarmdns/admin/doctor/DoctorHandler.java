@@ -94,7 +94,7 @@ public record DoctorHandler(AdminContext context, BindableService service) {
     var item =
         switch (kind) {
           case TLS_CERTIFICATE -> Item.CERTIFICATE;
-          case VAULT_UNUSABLE, VAULT_INCOMPLETE -> Item.BACKUP;
+          case VAULT_UNUSABLE, VAULT_INCOMPLETE, BACKUP_LOST, LOCK_UNVERIFIED -> Item.BACKUP;
           case null, default -> Item.STATUS;
         };
     var text =

@@ -355,8 +355,8 @@ public enum ProblemKind {
   VAULT(
       CRITICAL,
       "backup",
-      "Backups on a node are incomplete",
-      "Check them with swarmctl backup verify --key FILE VAULT, and make a new backup with swarmctl backup now",
+      "A node cannot restore its newest backup",
+      "Check the node's disk, then run swarmctl backup now",
       "SwarmdnsBackupLost"),
   VAULT_UNUSABLE(
       CRITICAL,
@@ -367,7 +367,17 @@ public enum ProblemKind {
       CRITICAL,
       "backup",
       "An external vault lacks a usable newest backup",
-      "Make sure that backup.vaults names the same storage on all primary nodes, then run swarmctl backup now"),
+      "Check the vault, and that backup.vaults names the same storage on all primary nodes. Then run swarmctl backup now"),
+  BACKUP_LOST(
+      WARNING,
+      "backup",
+      "A vault cannot restore some older backups",
+      "Check the vault's storage. If the backups cannot be repaired, accept their loss with swarmctl backup now"),
+  LOCK_UNVERIFIED(
+      INFO,
+      "backup",
+      "The locks of a bucket cannot be verified",
+      "Allow s3:GetObjectRetention for the bucket's credentials"),
 
   // Zones
   FILES(

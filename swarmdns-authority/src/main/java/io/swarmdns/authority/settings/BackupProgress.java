@@ -3,12 +3,14 @@ package io.swarmdns.authority.settings;
 import io.swarmdns.proto.SavedGroup;
 import io.swarmdns.proto.SavedJournal;
 import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.proto.Succession;
 import io.swarmdns.proto.Successions;
 import io.swarmdns.proto.Unsaved;
 import io.swarmdns.proto.VaultState;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /// Reads the settings that record which data is backed up, and with which signing keys.
@@ -77,6 +80,15 @@ public record BackupProgress(Settings settings) {
       states.put(setting.getVaultState().getHolder(), setting.getVaultState());
     }
     return states;
+  }
+
+  /// Returns the key of the setting with a vault's state. A name that is too long for a key is
+  /// replaced by its hash.
+  public static SettingKey vaultStateKey(String holder) {
+    boolean fits = holder.length() <= SettingsValidator.NAME_LENGTH_MAX;
+    return Settings.key(
+        Kind.VAULT_STATE,
+        fits ? holder : UUID.nameUUIDFromBytes(holder.getBytes(StandardCharsets.UTF_8)).toString());
   }
 
   /// Returns how long the most overdue placement group backup has been due. Empty if no backup is

@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /// Checks the preconditions and limits of a settings change, with the same result on every node.
 public final class SettingsValidator {
-  private static final int NAME_LENGTH_MAX = 255;
+  static final int NAME_LENGTH_MAX = 255;
 
   private SettingsValidator() {}
 

@@ -10,6 +10,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SteeringSetting;
+import io.swarmdns.proto.VaultState;
 import io.swarmdns.system.TrustedTime;
 import java.time.Duration;
 import java.util.List;
@@ -60,12 +61,22 @@ public record DeletedZoneExpiry(RetentionTime time, TrustedTime now) {
     }
     var margin =
         cluster.backups().savedGroups().isEmpty() ? Duration.ofDays(1) : backupsKept.plusDays(1);
+    // A backup ages from the creation of its successor, so the period alone is no upper bound.
+    long oldestBackupAgeMillis =
+        cluster.backups().vaultStates().values().stream()
+            .mapToLong(VaultState::getOutdatedSinceMillis)
+            .filter(stamp -> stamp != 0)
+            .map(stamp -> time.at(now) - stamp)
+            .max()
+            .orElse(0);
+    long keptMillis =
+        Math.max(margin.toMillis(), oldestBackupAgeMillis + Duration.ofDays(1).toMillis());
     return KINDS.stream()
         .flatMap(kind -> cluster.all(kind).stream())
         .filter(setting -> isRetained(setting) && setting.getRetainedSinceMillis() != 0)
         .filter(setting ->
             ageMillis(setting.getRetainedSinceMillis(), 0)
-                > DeletedZoneStore.RETENTION_MILLIS + margin.toMillis())
+                > DeletedZoneStore.RETENTION_MILLIS + keptMillis)
         .toList();
   }
 

@@ -28,6 +28,8 @@ import java.util.Optional;
 record BackupRenewal(
     Settings cluster, long nowMillis, Duration every, List<Duration> locks, ByteString signer) {
 
+  private static final Duration DAMAGED_AGE_MIN = Duration.ofHours(1);
+
   static BackupRenewal of(ClusterContext context, VaultRegistry holders, Duration every) {
     var cluster = context.state().settings();
     var signer =
@@ -47,6 +49,15 @@ record BackupRenewal(
         || saved.getTimeMillis() > startMillis() + NodeClock.SKEW_MAX.toMillis()
         || hasOtherProtection(saved)
         || (!locks.isEmpty() && isOld(saved));
+  }
+
+  /// Returns whether a vault's copy of a backup is damaged beyond repair. The minimum age limits
+  /// the backups that a faulty vault can cause.
+  boolean isDamaged(ObjectName point, SavedGroup saved) {
+    return nowMillis - saved.getTimeMillis()
+            >= Math.min(every.toMillis(), DAMAGED_AGE_MIN.toMillis())
+        && cluster.backups().vaultStates().values().stream()
+            .anyMatch(state -> state.getRenewalsList().contains(point.text()));
   }
 
   boolean isOld(SavedGroup saved) {

@@ -147,6 +147,8 @@ public final class BackupScheduler {
     return saved.isEmpty()
         || progress.unsavedGroup(group.number()).isPresent()
         || renewal.isDue(saved.get())
+        || renewal.isDamaged(
+            ObjectName.ofPoint(group.number(), saved.get().getSequence()), saved.get())
         || journals.of(group.number()).filter(GroupJournal::needsBackup).isPresent()
         // if there is no journal, the group has not changed since its last backup
         || (progress.savedJournal(group.number()).isPresent() && renewal.isOld(saved.get()))

@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.backup;
 
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.cluster.backup.vault.VaultMaintenanceResult;
+import io.swarmdns.cluster.backup.vault.VaultJobs;
 import io.swarmdns.cluster.status.BackupSummary;
 import io.swarmdns.proto.SavedGroup;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -21,8 +21,7 @@ public final class BackupSummaryCollector {
 
   private BackupSummaryCollector() {}
 
-  /// @param health the health of this node's vault
-  public static BackupSummary of(Settings settings, VaultMaintenanceResult health, Instant now) {
+  public static BackupSummary of(Settings settings, VaultJobs vaults, Instant now) {
     var spreads = new TreeMap<String, Integer>(Map.of(NONE, 0));
     for (Spread spread : Spread.values()) {
       if (spread != Spread.UNRECOGNIZED && spread != Spread.SPREAD_UNSPECIFIED) {
@@ -44,10 +43,8 @@ public final class BackupSummaryCollector {
     return new BackupSummary(
         spreads,
         durable.isEmpty() ? durable : age(Instant.ofEpochMilli(durable.getAsLong()), now),
-        health.missing(),
-        health.scrubbed().equals(Instant.EPOCH)
-            ? OptionalLong.empty()
-            : age(health.scrubbed(), now),
+        vaults.missingLocalObjects(),
+        vaults.lastLocalRead().map(time -> age(time, now)).orElse(OptionalLong.empty()),
         settings
             .get(Kind.BACKUP_DRILL, Settings.SINGLETON)
             .map(last -> last.getBackupDrill().getGoodMillis())

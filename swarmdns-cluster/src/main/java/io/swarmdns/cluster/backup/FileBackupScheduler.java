@@ -141,7 +141,11 @@ public final class FileBackupScheduler {
     var renewal = BackupRenewal.of(context, holders, options.every());
     return now.backups()
         .savedFiles(context.name())
-        .map(saved -> renewal.isDue(saved) || renewal.isOld(saved))
+        .map(saved ->
+            renewal.isDue(saved)
+                || renewal.isOld(saved)
+                || renewal.isDamaged(
+                    ObjectName.ofFiles(context.name(), saved.getSequence()), saved))
         .orElse(true);
   }
 

@@ -11,7 +11,7 @@ import io.swarmdns.cluster.backup.keys.DnssecKeyEscrow;
 import io.swarmdns.cluster.backup.keys.IssuerKeyReconciler;
 import io.swarmdns.cluster.backup.vault.BackupCopyReconciler;
 import io.swarmdns.cluster.backup.vault.ClusterVaults;
-import io.swarmdns.cluster.backup.vault.VaultMaintenance;
+import io.swarmdns.cluster.backup.vault.VaultJobs;
 import io.swarmdns.cluster.backup.vault.VaultRegistry;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.cluster.node.RetentionJob;
@@ -70,12 +70,12 @@ final class BackupServices {
     new BackupCopyReconciler(cluster, vault, holders, section.copies()).start();
     new FileBackupScheduler(cluster, vault, holders, fileBackups).start();
 
-    var maintenance = VaultMaintenance.of(cluster, vault, holders, options.vaultMaintenance());
-    maintenance.start(cluster.timer(), cluster.workers());
+    var maintenance = new VaultJobs(cluster, vault, holders, options.vaultMaintenance());
+    maintenance.start();
+    monitoring.addFailures(maintenance::problems);
     Supplier<BackupSummary> summary =
-        () ->
-            BackupSummaryCollector.of(cluster.settings(), maintenance.lastResult(), Instant.now());
-    monitoring.addProblem(() -> NodeWarnings.ofBackups(summary.get()));
+        () -> BackupSummaryCollector.of(cluster.settings(), maintenance, Instant.now());
+
     monitoring.addMetrics(new BackupMetrics(summary, scheduler::journals));
 
     new DnssecKeyEscrow(cluster).start();

@@ -7,7 +7,6 @@ import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.problem.Remedy;
 import io.swarmdns.authority.timed.jobs.TimedChangeJob;
 import io.swarmdns.authority.xfrin.UnconfirmedZone;
-import io.swarmdns.cluster.status.BackupSummary;
 import io.swarmdns.cluster.status.JournalSummary;
 import io.swarmdns.proto.MemoryReport;
 import io.swarmdns.raft.log.LogHealth;
@@ -278,14 +277,6 @@ public final class NodeWarnings {
         new Problem(
             ProblemKind.JOURNAL,
             "recent changes have not been backed up to another node or region"));
-  }
-
-  public static Optional<Problem> ofBackups(BackupSummary backups) {
-    return warnIf(
-        backups.missingObjects() > 0,
-        new Problem(
-            ProblemKind.VAULT,
-            "some backups on the node are incomplete, and no other node has the missing parts"));
   }
 
   private static Optional<Problem> warnIf(boolean condition, Problem warning) {

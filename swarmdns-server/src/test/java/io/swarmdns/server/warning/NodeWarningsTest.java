@@ -12,7 +12,6 @@ import io.swarmdns.authority.alias.AliasJob;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.xfrin.UnconfirmedZone;
-import io.swarmdns.cluster.status.BackupSummary;
 import io.swarmdns.cluster.status.JournalSummary;
 import io.swarmdns.proto.MemoryReport;
 import io.swarmdns.raft.log.LogHealth;
@@ -35,7 +34,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -186,9 +184,6 @@ class NodeWarningsTest {
     assertRaised("alias", NodeWarnings.ofAliases(List.of(alias)));
     assertRaised("steering", NodeWarnings.ofSteering(List.of("www.a.: no such pool")));
     assertRaised("journal", NodeWarnings.ofJournal(new JournalSummary(60_000, 0, 0)));
-    var none = OptionalLong.empty();
-    assertRaised(
-        "vault", NodeWarnings.ofBackups(new BackupSummary(Map.of(), none, 1, none, none, 1, 0)));
     assertRaised("duplicate", RecoveryWarnings.ofDuplicate("192.0.2.1"));
     assertRaised("lost-changes-export", RecoveryWarnings.ofExportFailure("no space"));
   }

@@ -34,6 +34,10 @@ public final class MemoryBucket implements AutoCloseable {
   public final Map<String, Instant> locks = new ConcurrentHashMap<>();
   public final Queue<String> downloads = new ConcurrentLinkedQueue<>();
   public volatile Mode mode = Mode.WORKING;
+
+  /// The status of the response to GetObjectRetention.
+  public volatile int retentionStatus = 404;
+
   private final HttpServer server =
       HttpServer.create(
           new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", this::answer);
@@ -63,7 +67,9 @@ public final class MemoryBucket implements AutoCloseable {
         put(exchange, name);
       } else if (name.isEmpty() && !query.contains("versions")) {
         send(exchange, 200, listing(query));
-      } else if (object == null || query.contains("retention")) {
+      } else if (query.contains("retention")) {
+        exchange.sendResponseHeaders(retentionStatus, -1);
+      } else if (object == null) {
         exchange.sendResponseHeaders(404, -1);
       } else if (exchange.getRequestMethod().equals("GET")) {
         downloads.add(name);
@@ -99,9 +105,11 @@ public final class MemoryBucket implements AutoCloseable {
 
   private String listing(String query) {
     var prefix = query.replaceFirst(".*prefix=?([^&]*).*", "$1");
-    return objects.keySet().stream()
-        .filter(name -> name.startsWith(prefix))
-        .map("<Contents><Key>%s</Key></Contents>"::formatted)
+    return objects.entrySet().stream()
+        .filter(object -> object.getKey().startsWith(prefix))
+        .map(object ->
+            "<Contents><Key>%s</Key><Size>%d</Size></Contents>"
+                .formatted(object.getKey(), object.getValue().length))
         .collect(Collectors.joining("", "<ListBucketResult>", "</ListBucketResult>"));
   }
 

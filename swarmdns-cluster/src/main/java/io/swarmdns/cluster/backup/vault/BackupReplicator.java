@@ -115,7 +115,7 @@ public final class BackupReplicator {
       }
       return true;
     } catch (IOException e) {
-      recordRefusal(to, ExceptionText.of(e).replace(to.node() + ": ", ""));
+      recordRefusal(to, ExceptionText.of(e).replaceFirst("^s3://\\S+: ", ""));
       return false;
     }
   }

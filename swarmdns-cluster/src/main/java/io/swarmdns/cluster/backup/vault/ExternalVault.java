@@ -1,7 +1,8 @@
 package io.swarmdns.cluster.backup.vault;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.backup.archive.SwarmPart;
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.backup.vault.FileStatus;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.OwnVault;
 import io.swarmdns.backup.vault.Vault;
@@ -17,7 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 
 /// A configured directory or bucket. It is opened on first use, and records the outcomes of
 /// requests for its [VaultCheck]. Thread-safe.
@@ -27,12 +28,13 @@ final class ExternalVault implements Vault {
   /// A failed write is forgotten if nothing retries it, for example after a change of leader.
   private static final Duration FAILURE_LIFETIME = Duration.ofMinutes(1);
 
+  private final String name;
   private final VaultPlace place;
-  private final ByteString cluster;
+  private final VaultPart part;
   private final LongSupplier nanoTime;
   private final Map<Thread, Long> requestNanos = new ConcurrentHashMap<>();
   private final AtomicBoolean hasFailed = new AtomicBoolean();
-  private volatile @Nullable OwnVault opened;
+
   private volatile Optional<FailedWrite> failedWrite = Optional.empty();
 
   private record FailedWrite(String cause, long nanos, boolean isRepeated) {}
@@ -42,10 +44,21 @@ final class ExternalVault implements Vault {
     T send(OwnVault vault) throws IOException;
   }
 
-  ExternalVault(VaultPlace place, ByteString cluster, LongSupplier nanoTime) {
+  /// @param name see [VaultNames]
+  ExternalVault(
+      String name,
+      VaultPlace place,
+      ByteString cluster,
+      Supplier<Settings> settings,
+      LongSupplier nanoTime) {
+    this.name = name;
     this.place = place;
-    this.cluster = cluster;
+    part = new VaultPart(name, place, cluster, settings);
     this.nanoTime = nanoTime;
+  }
+
+  String name() {
+    return name;
   }
 
   VaultPlace place() {
@@ -57,19 +70,18 @@ final class ExternalVault implements Vault {
     return call(vault -> vault);
   }
 
+  boolean isTopLevel() throws IOException {
+    return call(_ -> part.isTopLevel());
+  }
+
   private <T> T call(Request<T> request) throws IOException {
     requestNanos.put(Thread.currentThread(), nanoTime.getAsLong());
     try {
-      if (!place.isThere()) {
+      if (place instanceof VaultPlace.Directory(var path) && !FileStatus.isDirectory(path)) {
         throw new IOException(
             "the directory does not exist; mount its file system, or create it there");
       }
-      var vault = opened;
-      if (vault == null) {
-        vault = SwarmPart.of(place.openExisting(), cluster);
-        opened = vault;
-      }
-      return request.send(vault);
+      return request.send(part.open());
     } catch (IOException | RuntimeException e) {
       hasFailed.set(true);
       throw e instanceof IOException failure ? failure : new IOException(ExceptionText.of(e), e);

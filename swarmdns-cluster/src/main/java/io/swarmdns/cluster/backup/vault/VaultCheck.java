@@ -11,9 +11,11 @@ import io.swarmdns.backup.vault.VaultPlace;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.system.TaskMonitor;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -22,8 +24,9 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Verifies that an external vault accepts this node's writes, and has the newest backup of each
-/// group. It downloads only restore points and their keys. One thread at a time calls [#poll].
+/// Verifies that an external vault accepts this node's writes, and shows this node the newest
+/// restore point of each group, with its locks. Every node runs this check, but only one runs the
+/// [VaultMaintenance], which verifies the content. One thread at a time calls [#poll].
 final class VaultCheck {
   static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
@@ -47,6 +50,7 @@ final class VaultCheck {
 
   private boolean isLockAssumed;
   private volatile Optional<Duration> lock = Optional.empty();
+  private volatile boolean isLockUnverified;
 
   /// @param points the newest restore point of each group
   /// @param signer the only keys that a restore accepts by default
@@ -76,7 +80,7 @@ final class VaultCheck {
   VaultCheck(ExternalVault vault, LongSupplier nanoTime) {
     this.vault = vault;
     this.nanoTime = nanoTime;
-    access = new TaskMonitor("check of vault " + vault.place(), nanoTime).allow(REQUEST_MAX);
+    access = new TaskMonitor("check of vault " + vault.name(), nanoTime).allow(REQUEST_MAX);
     content = new TaskMonitor("backup check", nanoTime);
     fullCheckNanos = nanoTime.getAsLong();
     if (vault.place() instanceof VaultPlace.Bucket bucket && bucket.lockDays() > 0) {
@@ -97,8 +101,8 @@ final class VaultCheck {
     return access.isHanging();
   }
 
-  boolean isFailing() {
-    return access.isFailing();
+  boolean isUsable() {
+    return !access.isFailing() && !access.isHanging();
   }
 
   boolean isIncomplete() {
@@ -141,7 +145,7 @@ final class VaultCheck {
       if (defect.isPresent()) {
         content.failed(
             "the newest backup of placement group %d in vault %s %s"
-                .formatted(point.getKey(), vault.place(), defect.get()));
+                .formatted(point.getKey(), vault.name(), defect.get()));
         return;
       }
       verified.add(point.getValue());
@@ -164,12 +168,12 @@ final class VaultCheck {
       lock = Optional.of(ASSUMED_LOCK);
       LOG.warn(
           "{} may lock objects, so unchanged data is backed up daily; allow s3:GetBucketObjectLockConfiguration",
-          vault.place());
+          vault.name());
     }
   }
 
   private Optional<String> findDefect(OwnVault from, ObjectName point) throws IOException {
-    if (!from.has(point)) {
+    if (!from.lacking(List.of(point)).isEmpty()) {
       return Optional.of("is missing");
     }
     var checks = new ObjectChecks(checked.signer());
@@ -177,30 +181,34 @@ final class VaultCheck {
     if (!checks.isGood(point, bytes)) {
       return Optional.of("has no signature that a restore would accept");
     }
+    return requiredLock.isPositive() ? findUnlocked(from, point, bytes) : Optional.empty();
+  }
+
+  private Optional<String> findUnlocked(OwnVault from, ObjectName point, byte[] bytes)
+      throws IOException {
     var objects = new ArrayList<>(new StoredContents().point(bytes).objects());
     objects.add(point);
     for (var name : objects) {
       TaskMonitor.step("a request");
-      if (!from.has(name)) {
+      OwnVault.LockStatus status;
+      try {
+        status = from.lockStatus(name);
+      } catch (NoSuchFileException _) {
         return Optional.of("lacks " + name);
       }
-      if (name.hash().isEmpty()
-          && !name.isPoint()
-          && !checks.isGood(name, from.read(name, ObjectName.POINT_BYTES_MAX))) {
-        return Optional.of("needs the damaged object " + name);
-      }
-      if (requiredLock.isPositive() && !from.isLocked(name, requiredLock)) {
+      isLockUnverified = status == OwnVault.LockStatus.UNKNOWN;
+      if (status == OwnVault.LockStatus.UNLOCKED) {
         return Optional.of(
             "has no Object Lock on "
                 + name
-                + "; check the bucket's retention, and restart the node if you have turned it off");
+                + "; check that the store supports locks and that the bucket has them enabled, and restart the node if you have turned them off");
       }
     }
     return Optional.empty();
   }
 
   Optional<Problem> warning() {
-    var subject = "vault " + vault.place();
+    var subject = "vault " + vault.name();
     return access
         .failure()
         .map(failure ->
@@ -208,12 +216,18 @@ final class VaultCheck {
                 ProblemKind.VAULT_UNUSABLE,
                 subject
                     + " accepts no backups: "
-                    + failure.cause().replace(vault.place() + ": ", ""),
+                    + failure.cause().replaceFirst("^s3://\\S+: ", ""),
                 advice()))
         .or(() ->
             content
                 .failure()
                 .map(failure -> new Problem(ProblemKind.VAULT_INCOMPLETE, failure.cause())))
+        .or(() ->
+            Optional.of(
+                    new Problem(
+                        ProblemKind.LOCK_UNVERIFIED,
+                        subject + " does not reveal whether its backups are locked"))
+                .filter(_ -> isLockUnverified))
         .map(warning -> warning.about(subject));
   }
 

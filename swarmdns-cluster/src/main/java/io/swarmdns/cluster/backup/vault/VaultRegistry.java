@@ -15,6 +15,7 @@ import io.swarmdns.system.TaskMonitor;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +24,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Finds the holders of backups by name: this node, other nodes, and the external vaults in the
-/// configuration. The name of an external vault is its location. Thread-safe.
+/// configuration. [VaultNames] names the external vaults. Thread-safe.
 public final class VaultRegistry {
 
   private static final Duration LOCAL_CHECK_INTERVAL = Duration.ofHours(1);
@@ -39,11 +40,11 @@ public final class VaultRegistry {
     this.context = context;
     this.vault = vault;
     var cluster = BackupSigners.identity(context.trust().identity().subject().cluster());
-    for (var place : external) {
-      this.external.putIfAbsent(
-          place.toString(),
-          new VaultCheck(new ExternalVault(place, cluster, System::nanoTime), System::nanoTime));
-    }
+    VaultNames.of(external)
+        .forEach((name, place) -> {
+          var opened = new ExternalVault(name, place, cluster, context::settings, System::nanoTime);
+          this.external.put(name, new VaultCheck(opened, System::nanoTime));
+        });
   }
 
   /// Returns the vault of a holder, or empty while there is no way to connect to the holder.
@@ -86,13 +87,8 @@ public final class VaultRegistry {
     }
   }
 
-  /// Returns the external vaults that are currently available, by name.
-  Map<String, OwnVault> externalVaults() {
-    var available = new TreeMap<String, OwnVault>();
-    external
-        .keySet()
-        .forEach(name -> externalVault(name).ifPresent(found -> available.put(name, found)));
-    return available;
+  Collection<VaultCheck> checks() {
+    return external.values();
   }
 
   /// Checks the vaults until the node shuts down.
@@ -141,15 +137,16 @@ public final class VaultRegistry {
     return external.values().stream().flatMap(check -> check.lock().stream()).sorted().toList();
   }
 
-  /// Omits the failing external vaults, so that they do not prevent repairs from the other holders.
-  List<Vault> workingOthers() {
-    var others = othersByName();
-    external.forEach((name, check) -> {
-      if (check.isFailing()) {
-        others.remove(name);
+  /// Returns the vaults from which a holder's objects can be repaired, by name. The nodes come
+  /// first, because object stores charge for downloads.
+  Map<String, Vault> sourcesFor(String holder) {
+    var sources = new LinkedHashMap<String, Vault>();
+    for (String name : names()) {
+      if (!name.equals(holder) && isAvailable(name)) {
+        destination(name).ifPresent(source -> sources.put(name, source));
       }
-    });
-    return List.copyOf(others.values());
+    }
+    return sources;
   }
 
   /// Returns the names of the configured external vaults.
@@ -187,9 +184,9 @@ public final class VaultRegistry {
   /// Describes the external vaults as backup nodes, for the placement of copies.
   private List<NodePlacement> external() {
     return external.values().stream()
-        .map(check -> check.vault().place())
-        .map(place ->
-            new NodePlacement(place.toString(), Role.BACKUP, place.region(), "", true, false, true))
+        .map(VaultCheck::vault)
+        .map(it ->
+            new NodePlacement(it.name(), Role.BACKUP, it.place().region(), "", true, false, true))
         .toList();
   }
 

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.problem.Problem;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.backup.archive.ArchiveWriter;
 import io.swarmdns.backup.archive.Epoch;
 import io.swarmdns.backup.archive.Points;
@@ -33,6 +34,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class VaultCheckTest {
   private static final ByteString CLUSTER = ByteString.copyFrom(new byte[16]);
@@ -46,9 +49,7 @@ class VaultCheckTest {
   void storeBackup(@TempDir Path home) throws IOException {
     bucket = new MemoryBucket();
     LongSupplier clock = () -> TimeUnit.MINUTES.toNanos(minutes);
-    check =
-        new VaultCheck(
-            new ExternalVault(VaultPlace.parse(bucket.url(home)), CLUSTER, clock), clock);
+    check = new VaultCheck(external(bucket.url(home), clock), clock);
     var local = new DirectoryVault(home.resolve("vault"));
     var random = new SecureRandom();
     var epoch =
@@ -71,6 +72,11 @@ class VaultCheckTest {
     for (var name : local.list("")) {
       check.vault().put(name, local.read(name, 1 << 20));
     }
+  }
+
+  private static ExternalVault external(String location, LongSupplier clock) {
+    var place = VaultPlace.parse(location);
+    return new ExternalVault(place.toString(), place, CLUSTER, () -> Settings.of(List.of()), clock);
   }
 
   @AfterEach
@@ -115,17 +121,22 @@ class VaultCheckTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"501, vault-incomplete", "404, vault-incomplete", "500, vault-unusable"})
+  void aStoreThatReportsNoLockIsNotAssumedToLock(int status, String code) {
+    bucket.locks.clear();
+    bucket.retentionStatus = status;
+
+    assertRaised(code, hourlyCheck(signer));
+  }
+
   @Test
-  void aDamagedKeyObjectIsFound() {
-    var keys = bucket.objects.keySet().stream().filter(name -> name.startsWith("keys/")).toList();
-    assertFalse(keys.isEmpty());
-    for (var name : keys) {
-      byte[] bytes = Objects.requireNonNull(bucket.objects.get(name));
-      bytes[bytes.length / 2] ^= 1;
-      assertIncomplete(signer, "needs the damaged object " + name);
-      bytes[bytes.length / 2] ^= 1;
-      assertEquals(Optional.empty(), hourlyCheck(signer));
-    }
+  void aLockThatTheCredentialsMayNotReadIsANotice() {
+    bucket.locks.clear();
+    bucket.retentionStatus = 403;
+
+    assertRaised("lock-unverified", hourlyCheck(signer));
+    assertFalse(check.isIncomplete());
   }
 
   private Optional<Problem> poll(ObjectName point, PointSigner trusted, int requests) {
@@ -175,11 +186,11 @@ class VaultCheckTest {
     assertEquals(Optional.empty(), hourlyCheck(signer));
     bucket.mode = MemoryBucket.Mode.READ_ONLY;
     assertEquals(Optional.empty(), poll(POINT, signer, 0), "no check is due");
-    assertFalse(check.isFailing());
+    assertTrue(check.isUsable());
 
     assertThrows(IOException.class, () -> check.vault().put(ObjectName.ofPoint(0, 2), new byte[1]));
     assertRaised("vault-unusable", poll(POINT, signer, 0));
-    assertTrue(check.isFailing());
+    assertFalse(check.isUsable());
 
     bucket.mode = MemoryBucket.Mode.WORKING;
     bucket.objects.remove(POINT.text());
@@ -202,7 +213,7 @@ class VaultCheckTest {
   @Test
   void aDirectoryNeedsNoObjectLock(@TempDir Path directory) throws IOException {
     LongSupplier clock = () -> TimeUnit.MINUTES.toNanos(minutes);
-    var vault = new ExternalVault(VaultPlace.parse(directory.toString()), CLUSTER, clock);
+    var vault = external(directory.toString(), clock);
     for (var object : bucket.objects.entrySet()) {
       vault.put(new ObjectName(object.getKey()), object.getValue());
     }

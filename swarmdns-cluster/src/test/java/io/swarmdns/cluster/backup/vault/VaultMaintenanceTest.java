@@ -1,5 +1,6 @@
 package io.swarmdns.cluster.backup.vault;
 
+import static io.swarmdns.testkit.junit.RaisedProblems.assertRaised;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,21 +10,25 @@ import io.swarmdns.authority.settings.RetentionTime;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.backup.archive.ArchiveWriter;
 import io.swarmdns.backup.archive.Epoch;
+import io.swarmdns.backup.archive.ObjectChecks;
 import io.swarmdns.backup.archive.Points;
+import io.swarmdns.backup.archive.StoredContents;
+import io.swarmdns.backup.care.Pace;
 import io.swarmdns.backup.care.Scrub;
 import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.Keeping;
 import io.swarmdns.backup.vault.ObjectName;
-import io.swarmdns.backup.vault.OwnVault;
 import io.swarmdns.backup.vault.Vault;
+import io.swarmdns.backup.vault.VaultPlace;
+import io.swarmdns.proto.DamagedBackup;
 import io.swarmdns.proto.EnrolledNode;
 import io.swarmdns.proto.SavedGroup;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignerKeys;
-import io.swarmdns.system.SharedTimer;
+import io.swarmdns.proto.SwarmPolicy;
 import io.swarmdns.testkit.time.AlwaysTrustedClock;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,16 +45,16 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests when a node deletes, verifies and fetches backups. Each vault starts with three backups,
-/// and keeps a backup for 10 days.
+/// and keeps a backup for 10 days after the creation of its successor.
 class VaultMaintenanceTest {
   private static final Instant START = Instant.parse("2025-01-01T00:00:00Z");
   private static final ByteString CLUSTER = ByteString.copyFrom(new byte[16]);
@@ -57,25 +62,23 @@ class VaultMaintenanceTest {
   private static final Duration KEPT = Duration.ofDays(10);
   private static final Duration SCRUB_INTERVAL = Duration.ofDays(7);
   private static final Duration INITIAL_DELAY = Duration.ofMinutes(2);
-  private static final ObjectName EXPIRED = pointAged(Duration.ofDays(20));
-  private static final ObjectName EXPIRES_IN_AN_HOUR = pointAged(KEPT.minusHours(1));
-  private static final ObjectName NEWEST = pointAged(Duration.ofDays(1));
+  private static final ObjectName EXPIRED = pointAged(Duration.ofDays(30));
+  private static final ObjectName EXPIRES_IN_AN_HOUR = pointAged(Duration.ofDays(20));
+  private static final ObjectName NEWEST = pointAged(KEPT.minusHours(1));
   private static final List<ObjectName> ALL = List.of(EXPIRED, EXPIRES_IN_AN_HOUR, NEWEST);
   private static final List<ObjectName> RETAINED = List.of(EXPIRES_IN_AN_HOUR, NEWEST);
 
   @TempDir static Path original;
   @TempDir Path home;
 
-  private final SharedTimer timer = new SharedTimer();
   private final Map<Kind, Setting> settings = new EnumMap<>(Kind.class);
-  private final Map<String, OwnVault> external = new TreeMap<>();
-  private final List<Vault> peers = new ArrayList<>();
-  private final List<Duration> locks = new ArrayList<>();
+  private final Map<String, Vault> peers = new TreeMap<>();
+  private final List<VaultMaintenance> jobs = new ArrayList<>();
   private Instant calendar = START;
   private Instant monotonic = Instant.EPOCH;
   private boolean isInDoubt;
   private boolean isLeader = true;
-  private Optional<SignerKeys> signer = Optional.empty();
+  private Optional<SignerKeys> signer = Optional.of(SIGNER.keys());
   private DirectoryVault vault;
   private VaultMaintenance maintenance;
 
@@ -111,7 +114,7 @@ class VaultMaintenanceTest {
         archive.begin("zone");
         archive.write(1);
         long seconds = point.sequence();
-        var state = new Points.State(0, seconds, previous, seconds, 1, seconds * 1000);
+        var state = new Points.State(0, seconds, previous, 1, 1, seconds * 1000);
         previous = Points.add(vault, epoch, state, archive.finish(), SIGNER);
       }
     }
@@ -126,24 +129,46 @@ class VaultMaintenanceTest {
         Setting.newBuilder().setFeatureLevel(FeatureLevel.CURRENT));
     setRetentionTime();
     vault = copyOfBackups("local");
-    maintenance =
-        new VaultMaintenance(
-            new VaultMaintenance.LocalNode(
-                "n1",
-                new Clock(),
-                () -> Settings.of(List.copyOf(settings.values())),
-                () -> isLeader,
-                () -> signer),
-            vault,
-            new VaultMaintenance.OtherVaults(() -> external, () -> peers, () -> locks),
-            new VaultMaintenance.Options(new Keeping(KEPT, KEPT, KEPT, KEPT), SCRUB_INTERVAL));
-    // The executor discards the timer's runs, so only the test polls.
-    maintenance.start(timer, _ -> {});
+    restart();
   }
 
-  @AfterEach
-  void stop() {
-    timer.shutdownNow();
+  private void restart() {
+    jobs.clear();
+    maintenance =
+        maintain(
+            new MaintainedVault.Local(
+                "n1",
+                vault,
+                () -> {
+                  var sources = new TreeMap<>(peers);
+                  sources.put("n1", vault.quarantine());
+                  return sources;
+                }));
+  }
+
+  private Settings settings() {
+    return Settings.of(List.copyOf(settings.values()));
+  }
+
+  private VaultMaintenance maintain(MaintainedVault target) {
+    var node =
+        new VaultMaintenance.LocalNode(new Clock(), this::settings, () -> isLeader, () -> signer);
+    var options = new VaultMaintenance.Options(new Keeping(KEPT, KEPT, KEPT, KEPT), SCRUB_INTERVAL);
+    jobs.add(new VaultMaintenance(node, target, options, Pace.NONE));
+    return jobs.getLast();
+  }
+
+  private void recordNewest(ObjectName point, String holder) {
+    set(
+        Kind.SAVED_GROUP,
+        "0",
+        Setting.newBuilder()
+            .setSavedGroup(SavedGroup.newBuilder().setSequence(point.sequence()).addNodes(holder)));
+  }
+
+  private void recordState(VaultMaintenance job) {
+    var state = job.state().orElseThrow();
+    set(Kind.VAULT_STATE, state.getHolder(), Setting.newBuilder().setVaultState(state));
   }
 
   private void set(Kind kind, String name, Setting.Builder value) {
@@ -167,14 +192,21 @@ class VaultMaintenanceTest {
 
   private DirectoryVault addExternal(String name) throws IOException {
     var copy = copyOfBackups(name);
-    external.put(name, copy);
+    var external =
+        new ExternalVault(
+            name,
+            new VaultPlace.Directory(copy.directory()),
+            CLUSTER,
+            this::settings,
+            System::nanoTime);
+    maintain(new MaintainedVault.External(external, () -> true, () -> peers));
     return copy;
   }
 
   private void pollAfter(Duration delay) {
     calendar = calendar.plus(delay);
     monotonic = monotonic.plus(delay);
-    maintenance.poll();
+    jobs.forEach(VaultMaintenance::poll);
   }
 
   private static List<ObjectName> points(Vault vault) throws IOException {
@@ -185,9 +217,18 @@ class VaultMaintenanceTest {
     Files.write(vault.directory().resolve(name.text()), new byte[] {1});
   }
 
-  private ObjectName damagePack() throws IOException {
-    var pack = vault.list("objects/").getFirst();
-    damage(vault, pack);
+  /// Flips a bit, and keeps the size and the time of the file.
+  private ObjectName rotPackOf(ObjectName point) throws IOException {
+    var pack =
+        new StoredContents()
+            .point(vault.read(point, ObjectName.POINT_BYTES_MAX))
+            .objects()
+            .getLast();
+    var file = vault.directory().resolve(pack.text());
+    var modified = Files.getLastModifiedTime(file);
+    byte[] bytes = Files.readAllBytes(file);
+    bytes[0] ^= 1;
+    Files.setLastModifiedTime(Files.write(file, bytes), modified);
     return pack;
   }
 
@@ -252,27 +293,31 @@ class VaultMaintenanceTest {
   }
 
   @Test
-  void anUnreadableRestorePointPreventsPruningOnlyInItsExternalVault() throws IOException {
-    var damaged = addExternal("damaged");
-    var intact = addExternal("intact");
-    damage(damaged, NEWEST);
+  void aDamagedRestorePointIsReplacedAndDoesNotStopPruning() throws IOException {
+    var shared = addExternal("shared");
+    damage(vault, NEWEST);
+    damage(shared, NEWEST);
+    peers.put("n2", new DirectoryVault(original));
 
     pollAfter(INITIAL_DELAY);
 
-    assertEquals(ALL, points(damaged));
-    assertEquals(RETAINED, points(intact));
+    for (var repaired : List.of(vault, shared)) {
+      assertEquals(RETAINED, points(repaired));
+      assertTrue(
+          new ObjectChecks(SIGNER.keys())
+              .isGood(NEWEST, repaired.read(NEWEST, ObjectName.POINT_BYTES_MAX)));
+    }
+    assertEquals(List.of(), jobs.stream().flatMap(job -> job.problem().stream()).toList());
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 0, true", "2, 59, false", "2, 60, true"})
-  void aFailedRunIsRetriedAtOnceAndThenAfterAMinute(int failures, int seconds, boolean runs)
-      throws IOException {
-    byte[] intact = vault.read(NEWEST, ObjectName.POINT_BYTES_MAX);
-    damage(vault, NEWEST);
-    for (int i = 0; i < failures; i++) {
-      pollAfter(INITIAL_DELAY);
-    }
-    Files.write(vault.directory().resolve(NEWEST.text()), intact);
+  @CsvSource({"59, false", "60, true"})
+  void aFailedRunIsRetriedAfterAMinute(int seconds, boolean runs) throws IOException {
+    var unmounted =
+        Files.createSymbolicLink(vault.directory().resolve("journal"), home.resolve("absent"));
+    pollAfter(INITIAL_DELAY);
+    assertTrue(maintenance.monitor().isFailing());
+    Files.delete(unmounted);
 
     pollAfter(Duration.ofSeconds(seconds));
 
@@ -280,42 +325,34 @@ class VaultMaintenanceTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"unknown, false", "foreign, false", "own, true"})
-  void onlyTheClustersSignerQuarantinesObjects(String keys, boolean quarantines)
-      throws IOException {
-    isInDoubt = true;
-    signer =
-        switch (keys) {
-          case "own" -> Optional.of(SIGNER.keys());
-          case "foreign" -> Optional.of(new PointSigner(CLUSTER, new byte[] {1}).keys());
-          default -> Optional.empty();
-        };
-    var pack = damagePack();
+  @ValueSource(booleans = {false, true})
+  void nothingIsChangedWithoutTheClustersSigner(boolean isKnown) throws IOException {
+    signer = Optional.of(new PointSigner(CLUSTER, new byte[] {1}).keys()).filter(_ -> isKnown);
+    var before = vault.listAll();
 
     pollAfter(INITIAL_DELAY);
 
-    assertEquals(quarantines ? List.of(pack) : List.of(), vault.aside());
-    assertEquals(quarantines ? 1 : 0, maintenance.lastResult().missing());
+    assertEquals(before, vault.listAll());
   }
 
   @ParameterizedTest
   @CsvSource({"6, false", "7, true", "-6, false", "-7, true"})
-  void aScrubIsDueIfTheLastOneIsAnIntervalAwayInEitherDirection(int days, boolean isDue)
+  void aCompleteReadIsDueIfTheLastOneIsAnIntervalAwayInEitherDirection(int days, boolean isDue)
       throws IOException {
     isInDoubt = true;
-    signer = Optional.of(SIGNER.keys());
+    recordNewest(NEWEST, "n1");
     pollAfter(INITIAL_DELAY);
-    var pack = damagePack();
-    calendar = Scrub.last(vault).plus(Duration.ofDays(days)).minus(Duration.ofHours(1));
+    rotPackOf(NEWEST);
 
+    calendar = Scrub.last(vault).plus(Duration.ofDays(days)).minus(Duration.ofHours(1));
     pollAfter(Duration.ofHours(1));
 
-    assertEquals(isDue ? List.of(pack) : List.of(), vault.aside());
+    assertEquals(isDue ? 1 : 0, maintenance.missingObjects());
   }
 
   @Test
   void anIntactObjectReturnsFromQuarantine() throws IOException {
-    signer = Optional.of(SIGNER.keys());
+    recordNewest(NEWEST, "n1");
     vault.putAside(NEWEST);
 
     pollAfter(INITIAL_DELAY);
@@ -327,27 +364,80 @@ class VaultMaintenanceTest {
   @CsvSource({"n1, false, true", "n2, false, false", "n1, true, false"})
   void aHolderWithATrustedClockFetchesTheOlderBackupsThatHaveNotExpired(
       String holder, boolean doubt, boolean fetches) throws IOException {
-    signer = Optional.of(SIGNER.keys());
     isInDoubt = doubt;
-    set(
-        Kind.SAVED_GROUP,
-        "0",
-        Setting.newBuilder().setSavedGroup(SavedGroup.newBuilder().addNodes(holder)));
-    peers.add(new DirectoryVault(original));
+    recordNewest(NEWEST, holder);
+    peers.put("n2", new DirectoryVault(original));
     vault.delete(EXPIRED);
     vault.delete(EXPIRES_IN_AN_HOUR);
 
     pollAfter(INITIAL_DELAY);
 
     assertEquals(fetches ? RETAINED : List.of(NEWEST), points(vault));
-    assertEquals(Scrub.last(vault), maintenance.lastResult().scrubbed());
+    assertEquals(
+        Scrub.last(vault).toEpochMilli(), maintenance.state().orElseThrow().getReadMillis());
   }
 
-  @ParameterizedTest
-  @CsvSource({"5, 10", "40, 40"})
-  void theLongestRetentionIncludesTheLocksOfBuckets(int lockDays, int longestDays) {
-    locks.add(Duration.ofDays(lockDays));
+  @Test
+  void theLossOfTheNewestBackupIsCriticalAndSurvivesARestart() throws IOException {
+    recordNewest(NEWEST, "n1");
+    var pack = rotPackOf(NEWEST);
+    pollAfter(INITIAL_DELAY);
+    assertRaised("vault", maintenance.problem());
+    assertTrue(maintenance.problem().orElseThrow().message().contains(pack + " is damaged"));
+    assertEquals(List.of(NEWEST.text()), maintenance.state().orElseThrow().getRenewalsList());
+    recordState(maintenance);
 
-    assertEquals(Duration.ofDays(longestDays), maintenance.longestRetention());
+    restart();
+    pollAfter(Duration.ZERO);
+    assertRaised("vault", maintenance.problem());
+    pollAfter(INITIAL_DELAY);
+    assertRaised("vault", maintenance.problem());
+  }
+
+  @Test
+  void theLossOfAnOlderBackupIsAWarningUntilTheNextRequestedBackup() throws IOException {
+    recordNewest(NEWEST, "n1");
+    rotPackOf(EXPIRES_IN_AN_HOUR);
+    pollAfter(INITIAL_DELAY);
+    assertRaised("backup-lost", maintenance.problem());
+    assertEquals(0, maintenance.missingObjects());
+
+    set(
+        Kind.SWARM,
+        Settings.SINGLETON,
+        Setting.newBuilder().setSwarm(SwarmPolicy.newBuilder().setBackupsAsked(1)));
+    assertEquals(Optional.empty(), maintenance.problem());
+    pollAfter(Duration.ofMinutes(1));
+    assertEquals(Optional.empty(), maintenance.problem());
+
+    recordState(maintenance);
+    var vaults = new ReachableVaults(vault, () -> Map.of("n1", vault), (_, _) -> true);
+    var history = new BackupHistoryReader(settings(), vaults).history();
+    assertEquals(
+        List.of(EXPIRES_IN_AN_HOUR.text()),
+        history.getDamagedList().stream().map(DamagedBackup::getName).toList());
+  }
+
+  @Test
+  void aNewLeaderContinuesTheScheduleAndThePlaceOfAnExternalVault() throws IOException {
+    addExternal("shared");
+    pollAfter(INITIAL_DELAY);
+    var first = jobs.getLast().state().orElseThrow();
+    assertTrue(first.getTopLevel());
+    recordState(jobs.getLast());
+
+    restart();
+    var emptied = new VaultPlace.Directory(Files.createDirectory(home.resolve("emptied")));
+    peers.put("n1", vault);
+    var second =
+        maintain(
+            new MaintainedVault.External(
+                new ExternalVault("shared", emptied, CLUSTER, this::settings, System::nanoTime),
+                () -> true,
+                () -> peers));
+    pollAfter(INITIAL_DELAY);
+
+    assertEquals(first.getReadMillis(), second.state().orElseThrow().getReadMillis());
+    assertEquals(RETAINED, points(emptied.open()));
   }
 }

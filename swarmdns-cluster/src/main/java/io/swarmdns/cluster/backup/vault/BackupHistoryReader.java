@@ -1,12 +1,11 @@
-package io.swarmdns.admin.backup;
+package io.swarmdns.cluster.backup.vault;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.backup.archive.StoredContents;
 import io.swarmdns.backup.keys.Recipient;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.Vault;
-import io.swarmdns.cluster.backup.vault.ReachableVaults;
 import io.swarmdns.proto.BackupDrill;
 import io.swarmdns.proto.BackupHistory;
 import io.swarmdns.proto.BackupPoint;
@@ -18,6 +17,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignedPoint;
 import io.swarmdns.proto.StoredObject;
+import io.swarmdns.proto.VaultState;
 import io.swarmdns.proto.WrappedKey;
 import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
@@ -35,12 +35,13 @@ import org.slf4j.LoggerFactory;
 
 /// Builds the backup history for audits: all backups in all reachable vaults, and the recipients
 /// that can decrypt each backup. Needs no decryption key.
-public final class BackupHistoryHandler {
-  private static final Logger LOG = LoggerFactory.getLogger(BackupHistoryHandler.class);
+public final class BackupHistoryReader {
+  private static final Logger LOG = LoggerFactory.getLogger(BackupHistoryReader.class);
   private static final int OBJECT_BYTES_MAX = 16 << 20;
 
   private final ReachableVaults vaults;
   private final Settings settings;
+  private final Map<String, VaultState> states;
   private final Map<ByteString, List<WrappedKey>> keys = new HashMap<>();
 
   /// The current names of the recipients, by the recipient ID that their wrapped keys carry.
@@ -53,9 +54,10 @@ public final class BackupHistoryHandler {
   private final Set<ByteString> predecessors = new HashSet<>();
 
   /// Each instance handles a single call.
-  public BackupHistoryHandler(AdminContext context, ReachableVaults vaults) {
+  public BackupHistoryReader(Settings settings, ReachableVaults vaults) {
     this.vaults = vaults;
-    settings = context.clusterSettings();
+    this.settings = settings;
+    states = settings.backups().vaultStates();
     for (var setting : settings.all(Kind.BACKUP_RECIPIENT)) {
       var recipient = Recipient.parse(setting.getBackupRecipient().getRecipient());
       names.putIfAbsent(recipient.id(), setting.getKey().getName());
@@ -67,7 +69,10 @@ public final class BackupHistoryHandler {
     var holders = holders();
     for (var point : holders.keySet()) {
       try {
-        history.addBackups(backup(point, holders.get(point)));
+        byte[] signed = vaults.read(point, ObjectName.POINT_BYTES_MAX);
+        if (!isForeign(point, signed)) {
+          history.addBackups(backup(point, signed, holders.get(point)));
+        }
       } catch (IOException e) {
         history.addDamaged(
             DamagedBackup.newBuilder()
@@ -112,8 +117,26 @@ public final class BackupHistoryHandler {
     }
   }
 
-  private KeptBackup backup(ObjectName name, Set<String> holders) throws IOException {
-    byte[] signed = vaults.read(name, OBJECT_BYTES_MAX);
+  private boolean isForeign(ObjectName point, byte[] signed) {
+    return settings
+        .backups()
+        .backupSigner()
+        .filter(signer -> StoredContents.isForeign(point, signed, signer))
+        .isPresent();
+  }
+
+  /// Omits the holders whose last verification has found that they cannot restore the backup.
+  ///
+  /// @throws IOException if no holder remains
+  private KeptBackup backup(ObjectName name, byte[] signed, Set<String> listing)
+      throws IOException {
+    var holders =
+        listing.stream()
+            .filter(holder -> !state(holder).getLostList().contains(name.text()))
+            .toList();
+    if (holders.isEmpty()) {
+      throw new IOException("no vault has a complete copy of the backup and of its journal");
+    }
     var point = BackupPoint.parseFrom(SignedPoint.parseFrom(signed).getPoint());
     var recipients = new TreeSet<String>();
     for (var key : point.getKeysCount() > 0 ? point.getKeysList() : keys(point.getEpoch())) {
@@ -122,8 +145,10 @@ public final class BackupHistoryHandler {
     recipients.forEach(each -> lastReadableMillis.merge(each, point.getTimeMillis(), Math::max));
     predecessors.add(point.getPrevious());
     var hash = ByteString.copyFrom(ObjectName.sha256().digest(signed));
+    boolean hasGap =
+        holders.stream().anyMatch(holder -> state(holder).getGapsList().contains(name.text()));
     return KeptBackup.newBuilder()
-        .setHasSuccessor(predecessors.contains(hash))
+        .setHasSuccessor(predecessors.contains(hash) && !hasGap)
         .setGroup(point.getGroup())
         .setNode(point.getNode())
         .setTimeMillis(point.getTimeMillis())
@@ -133,6 +158,10 @@ public final class BackupHistoryHandler {
         .addAllHolders(holders)
         .addAllRecipients(recipients)
         .build();
+  }
+
+  private VaultState state(String holder) {
+    return states.getOrDefault(holder, VaultState.getDefaultInstance());
   }
 
   private List<WrappedKey> keys(ByteString epoch) throws IOException {

@@ -1,0 +1,18 @@
+package io.swarmdns.backup.vault;
+
+import io.swarmdns.system.Internal;
+import java.util.Set;
+
+/// The attributes that a vault's listing reports for an object.
+///
+/// @param modifiedMillis the time of the last write, by the vault's clock
+/// @param storageClass the S3 storage class; empty in a directory
+@Internal
+public record ListedObject(long size, long modifiedMillis, String storageClass) {
+  private static final Set<String> ARCHIVE_CLASSES = Set.of("GLACIER", "DEEP_ARCHIVE", "ARCHIVE");
+
+  /// Returns whether the store normally refuses to read the object without a prior retrieval.
+  public boolean isArchived() {
+    return ARCHIVE_CLASSES.contains(storageClass);
+  }
+}

@@ -1,0 +1,34 @@
+package io.swarmdns.backup.vault;
+
+import io.swarmdns.proto.Lineage;
+import io.swarmdns.system.Internal;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+
+/// The unencrypted metadata by which retention judges a restore point.
+///
+/// @param index the index of the last log entry in the backup; the journal continues from there
+/// @param objects the objects to which the restore point refers
+@Internal
+public record RestorePoint(
+    ObjectName name, long index, Lineage lineage, PointDates dates, List<ObjectName> objects) {
+  /// Parses a stored restore point, without verifying it.
+  public static RestorePoint parse(ObjectName name, byte[] bytes, Contents contents)
+      throws IOException {
+    var point = contents.point(bytes);
+    return new RestorePoint(
+        name, point.index(), contents.lineage(name, bytes), contents.dates(bytes), point.objects());
+  }
+
+  /// Divides the restore points and journal segments of one owner into branches, starting with the
+  /// branch that a restore prefers.
+  public static List<Branch> branches(
+      Collection<RestorePoint> points,
+      List<ObjectName> segments,
+      BranchFinder.SegmentReader reader) {
+    var finder = new BranchFinder(segments, reader);
+    points.forEach(point -> finder.addPoint(point.name, point.index, point.lineage, point.dates));
+    return finder.find();
+  }
+}
