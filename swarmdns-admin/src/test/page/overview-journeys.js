@@ -99,13 +99,40 @@ test("a problem links to its zone, and marks the zone's view", async (t) => {
 
 test("choosing a moment on the timeline gives the restore command", async () => {
   await visit("backups");
-  await see("No fault found");
+  await see("Last read in full");
   await see(/\d backups?, since /);
   await page.getByLabel("Moment to restore").fill("2020-01-01T00:00");
   await see("No backup is that old");
   await page.getByLabel("Moment on the timeline").press("End");
   await see(/^swarmctl backup restore --zone ZONE --key KEY_FILE --until \d{4}-\S+:\d\dZ$/);
   await look("backups");
+});
+
+test("each vault shows its last full read, its lost backups and its own drill", async (t) => {
+  const read_millis = `${Date.now() - 2.5 * 3_600_000}`;
+  const vaults = [
+    { name: "n1", state: { read_millis, lost: [], cause: "" } },
+    { name: "n2" },
+    { name: "s3://b/", external: true, state: { read_millis, lost: ["a", "b"], cause: "an object is damaged" } },
+  ];
+  const results = [
+    { vault: "/mnt/dns", zones: "3", failure: "" },
+    { vault: "s3://b/", zones: "0", failure: "an epoch key is damaged" },
+  ];
+  const failure = "cannot restore from s3://b/ alone: an epoch key is damaged";
+  const drill = { time_millis: read_millis, node: "n1", zones: "3", differing: [], failure, vaults: results };
+  const all = await page.evaluate(async () => (await import("./api.js")).get("backups"));
+  await page.route(/\/backups$/, (route) => route.fulfill({ json: { ...all, vaults, drill } }));
+  t.after(() => page.unrouteAll());
+  await visit("overview");
+  await visit("backups");
+  const row = (hasText) => page.locator("tr", { hasText }).waitFor();
+  await row(/^n1.*Good.*hours ago/);
+  await row(/^n2.*Not verified yet.*never/);
+  await row(/^s3:.*Cannot restore 2 backups: an object is damaged/);
+  await row(/^s3:.*An epoch key is damaged/);
+  await row(/^\/mnt\/dns.*3 zones restored/);
+  await look("backups-damaged");
 });
 
 test("the summary of the backups remains if their history cannot be read", async (t) => {

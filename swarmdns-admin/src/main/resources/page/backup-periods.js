@@ -6,7 +6,8 @@ import { count, moment } from "./words.js";
 
 /**
  * @typedef {{ group: number, node: string, time_millis: string, holders: string[], has_successor: boolean }} KeptBackup
- * @typedef {{ time_millis: string, node: string, zones: string, differing: number[], failure: string }} Drill
+ * @typedef {{ time_millis: string, node: string, zones: string, differing: number[], failure: string,
+ *   vaults?: { vault: string, zones: string, failure: string }[] }} Drill
  * @typedef {{ backups: KeptBackup[], damaged: { holders: string[], failure: string }[], drills: Drill[] }} BackupHistory
  * @typedef {{ from: number, until: number }} Period every moment between the two times can be restored
  * @typedef {{ group: number, backups: number[], periods: Period[] }} Coverage both lists start with the newest entry

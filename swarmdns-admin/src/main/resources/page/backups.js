@@ -4,13 +4,14 @@ import { get, isOwner, send } from "./api.js";
 import { coverageOf, drillOutcome, groupName } from "./backup-periods.js";
 import { addRecipient, recipientSection } from "./backup-recipients.js";
 import { BackupTimeline } from "./backup-timeline.js";
+import { vaultTable } from "./backup-vaults.js";
 import { followStatus } from "./cluster-state.js";
 import { button, copyable, dot, h, heading, news, panel, table, update } from "./dom.js";
 import { concernsBackups, isFailure, problemDetails, problemId } from "./problems.js";
-import { count, moment, number, sentence, when } from "./words.js";
+import { count, number, sentence, when } from "./words.js";
 
 /** @import { Backups, Problem, Saved, Status } from "./api-types.js" */
-/** @import { BackupHistory, Drill, KeptBackup } from "./backup-periods.js" */
+/** @import { BackupHistory, Drill } from "./backup-periods.js" */
 /** @import { Context } from "./controls.js" */
 
 /**
@@ -48,65 +49,6 @@ function verdict(all, problems) {
   return `Zones backed up ${when(time)}, with copies in ${count(regions, "region")}`;
 }
 
-/**
- * A vault that was added or emptied receives only the newest backups, so it restores a shorter period than the cluster.
- * @param {KeptBackup[]} held
- * @param {number} total
- */
-function contentsOf(held, total) {
-  const oldest = Math.min(...held.map(({ time_millis }) => Number(time_millis)));
-  const amount = held.length < total ? `${number(held.length)} of ${count(total, "backup")}` : count(total, "backup");
-  return `${amount}, since ${moment(oldest)}`;
-}
-
-/**
- * Lists every holder of backups, including those that the history lacks because they cannot be read.
- * @param {Backups} all
- * @param {BackupHistory} history
- * @param {Status} status
- */
-function vaultTable({ groups }, { backups, damaged }, { problems, nodes, asked_node }) {
-  /** @type {Map<string, string>} */
-  const faults = new Map(damaged.flatMap(({ holders }) => holders.map((name) => [name, "Has a damaged backup"])));
-  for (const { code, subject, title, nodes: reporters } of problems) {
-    if (subject.startsWith("vault "))
-      faults.set(subject.slice("vault ".length), title.replace("An external vault ", ""));
-    else if (code === "vault") for (const name of reporters) faults.set(name, "Has incomplete backups");
-  }
-  const silent = nodes.filter(({ liveness, role }) => liveness === "SILENT" && role !== "WITNESS");
-  const expected = [
-    ...groups.flatMap(({ saved }) => saved?.nodes ?? []),
-    ...silent.map(({ metadata }) => metadata.name),
-  ];
-  const names = new Set([...faults.keys(), ...expected, ...backups.flatMap(({ holders }) => holders)]);
-  const rows = [...names].sort().map((name) => {
-    const held = backups.filter(({ holders, node }) => !node && holders.includes(name));
-    const isReadable = backups.some(({ holders }) => holders.includes(name));
-    const fault = faults.get(name) ?? (isReadable ? "" : `Cannot be read from ${asked_node}`);
-    return [
-      name,
-      nodes.some(({ metadata }) => metadata.name === name) ? "Node" : "External",
-      [dot(fault ? "wrong" : ""), fault ? sentence(fault) : "No fault found"],
-      held.length > 0 && contentsOf(held, backups.filter(({ node }) => !node).length),
-    ];
-  });
-  return [
-    table(["Vault.name", "Kind.soft", "State", "Contents"], rows, "stacked"),
-    h(
-      "p.help.more",
-      "Nodes verify their own copies weekly, and an external vault after each backup and every hour. ",
-      "A new or emptied vault receives the newest backups, but not the older ones.",
-    ),
-    rows.every(([, kind]) => kind === "Node") && [
-      h(
-        "p",
-        "To survive the loss of all nodes, list a directory or an S3 bucket in the configuration file of every node:",
-      ),
-      copyable("backup: {vaults: [/mnt/backups/dns]}"),
-    ],
-  ];
-}
-
 /** @param {Drill | undefined} drill */
 function lastDrill(drill) {
   const outcome = drill && drillOutcome(drill);
@@ -118,6 +60,16 @@ function lastDrill(drill) {
           `The last drill ran ${when(drill.time_millis)} on ${drill.node}: ${outcome.text}.`,
         )
       : h("p", dot("waits"), "No restore drill has been run yet."),
+    drill?.vaults?.length
+      ? table(
+          ["Restore from this vault alone.name", "Result"],
+          drill.vaults.map(({ vault, zones, failure }) => [
+            vault,
+            [dot(failure ? "wrong" : ""), failure ? sentence(failure) : `${count(zones, "zone")} restored`],
+          ]),
+          "stacked",
+        )
+      : [],
     h("p", "To test a restore with a recipient's private key, run:"),
     copyable("swarmctl backup drill --key KEY_FILE"),
   ];
@@ -200,7 +152,7 @@ export async function backups({ signal }) {
           ]
         : setUp(load),
     );
-    const key = JSON.stringify([all.groups.map(({ saved }) => saved), all.drill, problemKey(status)]);
+    const key = JSON.stringify([all.groups.map(({ saved }) => saved), all.drill, all.vaults, problemKey(status)]);
     if (isSetUp && key !== historyKey) loadHistory(all, key);
   }
 

@@ -93,7 +93,10 @@ const BUTTONS = [
   [/create it with:? swarmctl view create.*/, "create it under Views"],
   [/create it with:? swarmctl pool create.*/, "create it under Steering"],
   [/; see swarmctl pool force --help/, ""],
-  [/Set the state to auto with swarmctl pool force( POOL TARGET auto)?/, "Click Set state under Steering, and let the health check decide"],
+  [
+    /Set the state to auto with swarmctl pool force( POOL TARGET auto)?/,
+    "Click Set state under Steering, and let the health check decide",
+  ],
   [/run swarmctl explain( NAME)? with/, "click Explain an answer under Steering, and enter"],
   [/run swarmctl backup now$/, "click Back up now, under Backups"],
   [/see swarmctl zone history \S+/, "see the zone's history"],

@@ -19,6 +19,7 @@ import io.swarmdns.admin.access.TsigKeyHandler;
 import io.swarmdns.admin.acme.CertificateHandler;
 import io.swarmdns.admin.backup.BackupHandler;
 import io.swarmdns.admin.backup.BackupRestoreHandler;
+import io.swarmdns.admin.backup.DrillHandler;
 import io.swarmdns.admin.declare.DeclarationHandler;
 import io.swarmdns.admin.doctor.DoctorHandler;
 import io.swarmdns.admin.doctor.NodeExaminer;
@@ -356,7 +357,10 @@ record AdminOperations(
 
   private void addBackups() {
     var backups = new BackupHandler(context);
-    rows.unary(AdminGrpc.getGetBackupsMethod(), READ, (_, _) -> backups.get())
+    rows.unary(
+            AdminGrpc.getGetBackupsMethod(),
+            READ,
+            (_, _) -> backups.get(components.externalVaults()))
         .http("GET backups", "Lists the latest backups and the nodes that store them");
     rows.unary(
             AdminGrpc.getGetBackupHistoryMethod(),
@@ -375,6 +379,7 @@ record AdminOperations(
         .http("POST backups 202", "Starts a backup of all placement groups");
 
     var restore = new BackupRestoreHandler(context, components.vaults());
+    var drills = new DrillHandler(context, components.vaults(), components.externalVaults());
     rows.streaming(
             AdminGrpc.getListObjectsMethod(),
             READ,
@@ -386,7 +391,9 @@ record AdminOperations(
             (_, object, responses) -> restore.getObject(object.getName(), responses))
         .noHttp(NEEDS_BACKUP_KEY);
     rows.unary(
-            AdminGrpc.getGetSavedZoneEpochsMethod(), EDIT, (_, request) -> restore.epochs(request))
+            AdminGrpc.getGetSavedZoneEpochsMethod(),
+            EDIT,
+            (_, request) -> request.getDrill() ? drills.epochs() : restore.epochs(request))
         .noHttp(NEEDS_BACKUP_KEY);
     rows.streaming(
             AdminGrpc.getExportSavedZoneMethod(),
@@ -398,6 +405,6 @@ record AdminOperations(
             EDIT,
             (_, request, responses) -> restore.stream(request, responses))
         .noHttp(NEEDS_BACKUP_KEY);
-    rows.unary(AdminGrpc.getDrillBackupsMethod(), MANAGE, restore::drill).noHttp(NEEDS_BACKUP_KEY);
+    rows.unary(AdminGrpc.getDrillBackupsMethod(), MANAGE, drills::drill).noHttp(NEEDS_BACKUP_KEY);
   }
 }

@@ -5,6 +5,7 @@ import io.swarmdns.admin.rpc.IssuerStore;
 import io.swarmdns.authority.dnssec.DnskeyCheck;
 import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.xfrin.ZoneComparer;
+import io.swarmdns.cluster.backup.vault.ExternalVaults;
 import io.swarmdns.cluster.backup.vault.ReachableVaults;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -21,6 +22,7 @@ public record HandlerComponents(
     StatusSources status,
     IssuerStore issuer,
     Supplier<ReachableVaults> vaults,
+    ExternalVaults externalVaults,
     IntFunction<LeaderClient> leaders,
     Supplier<ZoneComparer> comparer,
     DnskeyCheck nameServers) {}

@@ -15,9 +15,11 @@ import io.swarmdns.cluster.node.ClusterMonitor;
 import io.swarmdns.cluster.status.GossipedWarnings;
 import io.swarmdns.peer.identity.ClockSkew;
 import io.swarmdns.proto.AppliedReport;
+import io.swarmdns.proto.BackupsRequest;
 import io.swarmdns.proto.ClusterProblem;
 import io.swarmdns.proto.DoctorCheck;
 import io.swarmdns.proto.DoctorRequest;
+import io.swarmdns.proto.DrillRequest;
 import io.swarmdns.proto.LogEntry;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.NodeTrouble;
@@ -26,12 +28,14 @@ import io.swarmdns.proto.Role;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.StatusRequest;
+import io.swarmdns.proto.VaultInfo;
 import io.swarmdns.raft.log.LogHealth;
 import io.swarmdns.raft.log.LogMember;
 import io.swarmdns.raft.log.WriteDelay;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -253,6 +257,55 @@ class ProblemsTest {
         Settings.SINGLETON,
         setting -> setting.getBackupDrillBuilder().addDiffering(1));
     assertRaised("drill-failed", problems());
+  }
+
+  private List<String> backupFindings() {
+    var findings = new ArrayList<String>();
+    for (var check : node.admin().doctor(DoctorRequest.getDefaultInstance()).getChecksList()) {
+      if (check.getCode().equals("backup")) {
+        check.getFindingsList().forEach(finding -> findings.add(finding.getText()));
+      }
+    }
+    return findings;
+  }
+
+  private void setUpBackups() throws Exception {
+    set(
+        Kind.BACKUP_RECIPIENT,
+        "alice",
+        setting -> setting.getBackupRecipientBuilder().setAddedMillis(1));
+    set(Kind.SAVED_GROUP, "0", setting -> setting.getSavedGroupBuilder().addNodes("/mnt/dns"));
+    assertEquals(List.of(), backupFindings());
+  }
+
+  @Test
+  void aDrillThatFailedInTheClientIsRecorded() throws Exception {
+    setUpBackups();
+    set(
+        Kind.BACKUP_DRILL,
+        Settings.SINGLETON,
+        setting -> setting.getBackupDrillBuilder().setGoodMillis(7));
+    var drill =
+        node.admin()
+            .drillBackups(DrillRequest.newBuilder().setFailure("the key\nis wrong").build());
+    assertEquals("the key is wrong", drill.getFailure());
+    assertEquals(7, drill.getGoodMillis());
+    assertRaised("drill-failed", problems());
+    assertEquals(1, backupFindings().size());
+  }
+
+  @Test
+  void theVaultsAreListedWithTheirLostBackups() throws Exception {
+    setUpBackups();
+    node.enrol("witness", Role.WITNESS, true);
+    set(
+        Kind.VAULT_STATE,
+        "n2",
+        setting -> setting.getVaultStateBuilder().setHolder("n2").addLost("a").setCause("bit rot"));
+    var vaults = node.admin().getBackups(BackupsRequest.getDefaultInstance()).getVaultsList();
+    assertEquals(List.of("n1", "n2"), vaults.stream().map(VaultInfo::getName).toList());
+    assertEquals(List.of(false, true), vaults.stream().map(VaultInfo::hasState).toList());
+    assertEquals("bit rot", vaults.getLast().getState().getCause());
   }
 
   @Test

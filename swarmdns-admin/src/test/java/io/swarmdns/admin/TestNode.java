@@ -19,6 +19,7 @@ import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.grpc.util.MutableHandlerRegistry;
+import io.swarmdns.admin.backup.NoExternalVaults;
 import io.swarmdns.admin.node.StatusSources;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.GossipNodeState;
@@ -346,6 +347,7 @@ public final class TestNode implements AutoCloseable {
               }
             },
             () -> new ReachableVaults(vault, () -> Map.of(name, vault), (_, _) -> true),
+            new NoExternalVaults(),
             this::leader,
             () -> SecondaryTestNodes.refreshScheduler(this).comparer(),
             new DnskeyCheck(state::settings, Map::of, rrsets));

@@ -2,6 +2,7 @@ package io.swarmdns.ctl.backup;
 
 import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.keys.IdentityFile;
+import io.swarmdns.backup.vault.FileStatus;
 import io.swarmdns.ctl.command.CommandGroup;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.DurationConverter;
@@ -20,6 +21,7 @@ import io.swarmdns.proto.SavedFilesInfo;
 import io.swarmdns.proto.SavedGroup;
 import io.swarmdns.proto.SavedGroupInfo;
 import io.swarmdns.proto.Unsaved;
+import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.Plural;
 import java.io.IOException;
 import java.lang.reflect.AnnotatedElement;
@@ -70,7 +72,7 @@ public final class BackupCommand extends CommandGroup {
         BackupRestoreCommands.Show.class,
         BackupRestoreCommands.Restore.class,
         BackupVerifyCommand.class,
-        BackupRestoreCommands.Drill.class);
+        BackupDrillCommand.class);
   }
 
   /// `swarmctl backup keygen`: the private key is generated locally and never leaves this machine.
@@ -108,8 +110,12 @@ public final class BackupCommand extends CommandGroup {
     @Override
     protected void checkArguments() {
       for (String ending : new String[] {".key", ".pub"}) {
-        if (Files.exists(Path.of(name + ending))) {
-          throw CommandFailure.failed(name + ending + " already exists; choose another name");
+        try {
+          if (FileStatus.exists(Path.of(name + ending))) {
+            throw CommandFailure.failed(name + ending + " already exists; choose another name");
+          }
+        } catch (IOException e) {
+          throw CommandFailure.failed("cannot create the key files: " + ExceptionText.of(e));
         }
       }
     }
@@ -286,6 +292,11 @@ public final class BackupCommand extends CommandGroup {
         "OVERDUE SINCE is the time since which a new backup"
             + " has been due but could not be created.",
         "",
+        "A second table lists the nodes and external vaults. LAST READ IN FULL is the time at which"
+            + " every object of the vault was last verified. LAST DRILL is the result of the last test"
+            + " restore from that external vault alone. STATE is good, not verified, or the fault,"
+            + " such as the number of backups that the vault cannot restore.",
+        "",
         "Example:",
         "  swarmctl backup list"
       })
@@ -390,8 +401,16 @@ public final class BackupCommand extends CommandGroup {
         showFiles(session, reply);
       } else {
         show(session, reply);
+        showVaults(session, reply);
       }
       return ExitCode.DONE;
+    }
+
+    private static void showVaults(CommandSession session, BackupsReply reply) {
+      if (!session.isJson() && reply.getRecipientsCount() > 0 && reply.getVaultsCount() > 0) {
+        session.print("");
+        VaultOutput.columns(reply.getDrill()).printTable(session.terminal(), reply.getVaultsList());
+      }
     }
 
     static void show(CommandSession session, BackupsReply reply) {
@@ -400,7 +419,17 @@ public final class BackupCommand extends CommandGroup {
             "no backups are created because no recipient is"
                 + " configured; see swarmctl backup --help");
       }
-      session.list(COLUMNS, "groups", "no groups", reply.getGroupsList());
+      var listing = session.listing(COLUMNS, "groups", "no groups");
+      reply.getGroupsList().forEach(listing::add);
+      listing.endWith(
+          "checks",
+          json -> {
+            VaultOutput.columns(reply.getDrill()).array(json, "vaults", reply.getVaultsList());
+            if (reply.hasDrill()) {
+              DrillOutput.fields(json.object("drill"), reply.getDrill());
+              json.endObject();
+            }
+          });
       reply.getGroupsList().stream()
           .filter(SavedGroupInfo::hasUnsaved)
           .forEach(group -> session.print(Printable.of(describeOverdue(group))));
@@ -413,7 +442,7 @@ public final class BackupCommand extends CommandGroup {
                 + ", "
                 + Plural.of(drill.getZones(), "zone")
                 + ", "
-                + BackupRestoreCommands.Drill.outcome(drill));
+                + DrillOutput.outcome(drill));
       }
     }
   }

@@ -74,7 +74,12 @@ final class BackupReportCommand extends SwarmCommand {
       var json = session.json().object();
       BACKUPS.array(json, "backups", history.getBackupsList());
       DAMAGED.array(json, "damaged", history.getDamagedList());
-      BackupRestoreCommands.Drill.COLUMNS.array(json, "drills", history.getDrillsList());
+      json.array("drills");
+      for (var drill : history.getDrillsList()) {
+        DrillOutput.fields(json.object(), drill);
+        json.endObject();
+      }
+      json.endArray();
       FORMER.array(json, "formerRecipients", history.getFormerRecipientsList());
       json.endObject().end();
       return ExitCode.DONE;
@@ -85,7 +90,7 @@ final class BackupReportCommand extends SwarmCommand {
       session.list(DAMAGED, "", "", history.getDamagedList());
     }
     session.print("");
-    session.list(BackupRestoreCommands.Drill.COLUMNS, "", "no drills", history.getDrillsList());
+    session.list(DrillOutput.COLUMNS, "", "no drills", history.getDrillsList());
     if (history.getFormerRecipientsCount() > 0) {
       session.print("");
       session.list(FORMER, "", "", history.getFormerRecipientsList());

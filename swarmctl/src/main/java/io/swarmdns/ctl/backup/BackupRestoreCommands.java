@@ -22,12 +22,9 @@ import io.swarmdns.ctl.steer.SteeringFiles;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.ctl.zone.DeletedZoneLookup;
 import io.swarmdns.proto.ArchivedStream;
-import io.swarmdns.proto.BackupDrill;
 import io.swarmdns.proto.BackupPoint;
-import io.swarmdns.proto.DrillRequest;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.OpenedKey;
-import io.swarmdns.proto.SavedZoneRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,13 +32,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The commands that decrypt the cluster's backups with `--key`: `show`, `restore` and `drill`.
+/// The commands that decrypt the cluster's backups with `--key`: `show` and `restore`.
 final class BackupRestoreCommands {
   private BackupRestoreCommands() {}
 
@@ -233,78 +229,6 @@ final class BackupRestoreCommands {
       }
       steering.commit(session);
       return new EditRunner(session, edit, text.name()).run(plan.toImport());
-    }
-  }
-
-  @Command(
-      name = "drill",
-      description =
-          "Runs a test restore of the backups and compares the result with the live zones.",
-      footer = {
-        "",
-        "The contacted node restores all placement groups in a separate process that"
-            + " writes nothing. It reads backups from its own disk, from other nodes and"
-            + " from the configured vaults, and compares every record with the zones"
-            + " that it serves. The exit code is 1 if anything is missing or"
-            + " different. swarmctl backup list shows the result of the last drill.",
-        "",
-        "Example:",
-        "  swarmctl backup drill --key alice.key"
-      })
-  static final class Drill extends SwarmCommand {
-    /// The timeout is long because a drill reads all backup data at the lowest priority.
-    private static final long TIMEOUT_HOURS = 24;
-
-    static final Columns<BackupDrill> COLUMNS =
-        Columns.<BackupDrill>none()
-            .with("TIME", "time", drill -> Cells.time(drill.getTimeMillis()))
-            .with("NODE", "node", BackupDrill::getNode)
-            .with("GROUPS", "groups", BackupDrill::getGroups)
-            .with("ZONES", "zones", BackupDrill::getZones)
-            .with("RESTORED UP TO", "editsUntil", drill -> Cells.time(drill.getUntilMillis()))
-            .with("OUTCOME", "outcome", Drill::outcome);
-
-    @Mixin private final BackupKeyOption key = new BackupKeyOption();
-
-    @Override
-    protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
-      var vault = new AdminApiVault(session.cluster());
-      return drill(session, EpochKeys.of(vault, vault.identity(key, session.context())));
-    }
-
-    static ExitCode drill(CommandSession session, EpochKeys keys)
-        throws InterruptedException, IOException {
-      var newest = SavedZoneRequest.getDefaultInstance();
-      var request = DrillRequest.newBuilder();
-      for (var epoch :
-          session.cluster().call(admin -> admin.getSavedZoneEpochs(newest)).getEpochsList()) {
-        request.addKeys(Restore.openEpochKey(keys, epoch));
-      }
-      var drill =
-          session
-              .cluster()
-              .call(admin ->
-                  admin
-                      .withDeadlineAfter(TIMEOUT_HOURS, TimeUnit.HOURS)
-                      .drillBackups(request.build()));
-      drill.getWarningsList().forEach(session::warn);
-      session.show(COLUMNS, drill);
-      return succeeded(drill) ? ExitCode.DONE : ExitCode.FAILED;
-    }
-
-    private static boolean succeeded(BackupDrill drill) {
-      return drill.getFailure().isEmpty() && drill.getDifferingCount() == 0;
-    }
-
-    /// Summarizes the result of a drill.
-    static String outcome(BackupDrill drill) {
-      if (!drill.getFailure().isEmpty()) {
-        // Version 0.1.0 stored a stack trace after the first line.
-        return "failed: " + drill.getFailure().lines().findFirst().orElseThrow();
-      }
-      return succeeded(drill)
-          ? "good"
-          : "the restored data differs for placement groups " + drill.getDifferingList();
     }
   }
 }

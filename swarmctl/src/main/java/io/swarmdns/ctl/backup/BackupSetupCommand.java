@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.backup;
 
-import io.swarmdns.backup.archive.EpochKeys;
+import io.swarmdns.backup.vault.FileStatus;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.outcome.CommandFailure;
@@ -9,7 +9,6 @@ import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.proto.AddRecipientRequest;
 import io.swarmdns.proto.BackupsRequest;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -41,8 +40,8 @@ final class BackupSetupCommand extends SwarmCommand {
             .cluster()
             .call(admin -> admin.getBackups(BackupsRequest.getDefaultInstance()))
             .getRecipientsList();
-    if (!Files.exists(file)
-        && known.stream().anyMatch(each -> each.getName().equals(recipient.getName()))) {
+    boolean hasKey = FileStatus.exists(file);
+    if (!hasKey && known.stream().anyMatch(each -> each.getName().equals(recipient.getName()))) {
       throw CommandFailure.failed(
           "recipient "
               + recipient.getName()
@@ -52,7 +51,7 @@ final class BackupSetupCommand extends SwarmCommand {
     }
     var vault = new AdminApiVault(session.cluster());
     var identity =
-        Files.exists(file)
+        hasKey
             ? vault.identity(BackupKeyOption.of(file), session.context())
             : BackupCommand.Keygen.generate(session, name.toString(), null);
     recipient.setRecipient(identity.recipient().toString());
@@ -70,7 +69,6 @@ final class BackupSetupCommand extends SwarmCommand {
                     .distinct()
                     .collect(Collectors.joining(", "))));
     session.print("testing a restore:");
-    return BackupRestoreCommands.Drill.drill(
-        session, EpochKeys.of(new AdminApiVault(session.cluster()), identity));
+    return BackupDrillCommand.drill(session, identity);
   }
 }

@@ -6,17 +6,24 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.backup.keys.Recipient;
+import io.swarmdns.cluster.backup.vault.ExternalVaults;
 import io.swarmdns.proto.AddRecipientRequest;
 import io.swarmdns.proto.BackupRecipient;
 import io.swarmdns.proto.BackupsReply;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.RecipientInfo;
 import io.swarmdns.proto.RemoveRecipientRequest;
+import io.swarmdns.proto.Role;
 import io.swarmdns.proto.SavedGroupInfo;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.Unsaved;
+import io.swarmdns.proto.VaultInfo;
+import io.swarmdns.proto.VaultState;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 
@@ -30,7 +37,7 @@ public record BackupHandler(AdminContext context) {
   /// usually still running.
   private static final long OVERDUE_MILLIS_MIN = 60_000;
 
-  public BackupsReply get() {
+  public BackupsReply get(ExternalVaults external) {
     var now = context.clusterSettings();
     var reply = BackupsReply.newBuilder().setAsked(now.backupsRequested());
     context.nodeInfo().backupSigner().get().ifPresent(reply::setSigner);
@@ -64,7 +71,31 @@ public record BackupHandler(AdminContext context) {
     for (var setting : now.all(Kind.SAVED_FILES)) {
       reply.addFilesBuilder().setNode(setting.getKey().getName()).setSaved(setting.getSavedGroup());
     }
-    return reply.build();
+    return reply.addAllVaults(vaults(now, external)).build();
+  }
+
+  private static List<VaultInfo> vaults(Settings now, ExternalVaults external) {
+    var vaults = new ArrayList<VaultInfo>();
+    var states = now.backups().vaultStates();
+    for (var node : now.all(Kind.NODE)) {
+      if (node.getNode().getRole() != Role.WITNESS) {
+        vaults.add(vault(node.getKey().getName(), states).build());
+      }
+    }
+    for (String name : external.names()) {
+      vaults.add(
+          vault(name, states)
+              .setExternal(true)
+              .setProblem(external.problem(name).orElse(""))
+              .build());
+    }
+    return vaults;
+  }
+
+  private static VaultInfo.Builder vault(String name, Map<String, VaultState> states) {
+    var vault = VaultInfo.newBuilder().setName(name);
+    Optional.ofNullable(states.get(name)).ifPresent(vault::setState);
+    return vault;
   }
 
   /// Returns the time at which the group's backup became due, and the reason for the delay if a

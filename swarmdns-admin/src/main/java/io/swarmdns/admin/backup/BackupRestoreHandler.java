@@ -3,31 +3,25 @@ package io.swarmdns.admin.backup;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.StatusRuntimeException;
-import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.admin.zone.edit.ZoneContent;
 import io.swarmdns.admin.zone.export.ExportHandler;
 import io.swarmdns.authority.restore.RecoverySerials;
 import io.swarmdns.authority.settings.FeatureLevel;
-import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.backup.vault.ObjectName;
-import io.swarmdns.cluster.backup.drill.DrillProcess;
+import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.cluster.backup.keys.BackupSigners;
 import io.swarmdns.cluster.backup.restore.ZoneBackupReader;
 import io.swarmdns.cluster.backup.vault.ReachableVaults;
 import io.swarmdns.peer.channel.ResponseStream;
-import io.swarmdns.proto.BackupDrill;
-import io.swarmdns.proto.DrillRequest;
 import io.swarmdns.proto.ObjectNames;
 import io.swarmdns.proto.ObjectPiece;
 import io.swarmdns.proto.SavedZoneEpochs;
 import io.swarmdns.proto.SavedZonePiece;
 import io.swarmdns.proto.SavedZoneRequest;
 import io.swarmdns.proto.SettingKey.Kind;
-import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.proto.TextPiece;
 import io.swarmdns.system.ExceptionText;
@@ -40,32 +34,24 @@ import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.ZoneTextWriter;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// Reads backups for clients: stored objects in encrypted form, and single zones if the client
-/// supplies the decryption keys. Also runs restore drills. Blocks.
+/// supplies the decryption keys. Blocks.
 public final class BackupRestoreHandler {
   private static final int OBJECT_BYTES_MAX = 1 << 30;
   private static final int CHUNK_BYTES = 256 << 10;
-
-  /// Enough for a little more than a year of nightly drills.
-  private static final int DRILLS_KEPT = 400;
-
-  private static final Duration DRILL_LAG_MAX = Duration.ofSeconds(10);
 
   /// The maximum number of object names in one response, which amounts to about 0.5 MiB.
   private static final int NAMES_MAX = 8_000;
 
   private final AdminContext context;
   private final Supplier<ReachableVaults> vaults;
-  private final AtomicBoolean drilling = new AtomicBoolean();
 
   public BackupRestoreHandler(AdminContext context, Supplier<ReachableVaults> vaults) {
     this.context = context;
@@ -104,60 +90,14 @@ public final class BackupRestoreHandler {
     responses.complete();
   }
 
-  private ZoneBackupReader zones(SavedZoneRequest request, Consumer<String> warnings) {
-    return new ZoneBackupReader(vaults.get(), signer(), request.getBranchesList(), warnings);
+  private ZoneBackupReader zones(Vault vault, SavedZoneRequest request, Consumer<String> warnings) {
+    return new ZoneBackupReader(vault, signer(context), request.getBranchesList(), warnings);
   }
 
-  private SignerKeys signer() {
+  static SignerKeys signer(AdminContext context) {
     var own = context.nodeInfo().backupSigner().get();
     return BackupSigners.verificationKeys(own, context.clusterSettings())
         .orElseThrow(() -> Arguments.failedPrecondition("the cluster has no backups yet"));
-  }
-
-  /// Runs a restore drill. A node runs only one drill at a time, because a drill reads the whole
-  /// backup.
-  public BackupDrill drill(Actor actor, DrillRequest request) throws InterruptedException {
-    var signer = signer();
-    if (!drilling.compareAndSet(false, true)) {
-      throw Arguments.exhausted("a restore drill is already running on this node");
-    }
-    try {
-      var vault = vaults.get();
-      var drill =
-          new io.swarmdns.cluster.backup.drill.BackupDrill(context.groups(), vault, DRILL_LAG_MAX);
-      var cluster = context.clusterSettings();
-      var outcome =
-          drill
-              .run(context::clusterSettings, signer, request.getKeysList(), new DrillProcess())
-              .toBuilder()
-              .setTimeMillis(context.clock().millis())
-              .setNode(context.node());
-      if (cluster.featureLevel() >= FeatureLevel.FORMER_ISSUERS) {
-        outcome.setSigner(signer.getEd25519());
-      }
-      boolean good = outcome.getFailure().isEmpty() && outcome.getDifferingCount() == 0;
-      var last = cluster.get(Kind.BACKUP_DRILL, Settings.SINGLETON);
-      long lastGoodMillis = last.map(it -> it.getBackupDrill().getGoodMillis()).orElse(0L);
-      outcome.setGoodMillis(good ? outcome.getTimeMillis() : lastGoodMillis);
-      context.change(actor, now -> recordDrillChange(now, outcome.clone().clearWarnings().build()));
-      return outcome.build();
-    } finally {
-      drilling.set(false);
-    }
-  }
-
-  /// Returns a change that stores the drill both as the latest result and in the drill history.
-  private static SettingsChange.Builder recordDrillChange(Settings now, BackupDrill drill) {
-    var change = SettingsChange.newBuilder();
-    for (String name : List.of(Settings.SINGLETON, String.format("%015d", drill.getTimeMillis()))) {
-      change.addSet(SettingsChanges.setting(Kind.BACKUP_DRILL, name).setBackupDrill(drill));
-    }
-    // The entry for the latest result comes first, followed by the history, oldest first.
-    var known = now.all(Kind.BACKUP_DRILL);
-    if (known.size() > DRILLS_KEPT) {
-      change.addRemove(known.get(1).getKey());
-    }
-    return change;
   }
 
   private static long untilMillis(SavedZoneRequest request) {
@@ -166,13 +106,13 @@ public final class BackupRestoreHandler {
 
   /// Converts a read failure to a status that gives the client the reason, instead of reporting an
   /// internal error.
-  private static StatusRuntimeException unreadable(IOException failure) {
+  static StatusRuntimeException unreadable(IOException failure) {
     return Arguments.failedPrecondition("cannot read the backup: " + ExceptionText.of(failure));
   }
 
   public SavedZoneEpochs epochs(SavedZoneRequest request) {
     try {
-      var epochs = zones(request, _ -> {}).epochs(untilMillis(request));
+      var epochs = zones(vaults.get(), request, _ -> {}).epochs(untilMillis(request));
       return SavedZoneEpochs.newBuilder()
           .addAllEpochs(epochs)
           .setZoneStreams(context.clusterSettings().featureLevel() >= FeatureLevel.ONE_HISTORY)
@@ -252,12 +192,19 @@ public final class BackupRestoreHandler {
           "a lost zone is exported only in its newest state and under its own name");
     }
     try {
-      var zones = zones(request, warnings::add);
+      var reachable = vaults.get();
+      var zones = zones(reachable, request, warnings::add);
+      ZoneBackupReader.Reader warned =
+          (zone, serial, settings) -> {
+            warnings.addAll(reachable.warnings());
+            reader.read(zone, serial, settings);
+          };
       boolean found =
           request.getLost()
-              ? zones.readLost(id, serials(), keys, reader)
-              : zones.read(id, untilMillis(request), keys, reader);
+              ? zones.readLost(id, serials(), keys, warned)
+              : zones.read(id, untilMillis(request), keys, warned);
       if (!found) {
+        warnings.addAll(reachable.warnings());
         throw Arguments.notFound(
             "the backups contain no zone "
                 + id

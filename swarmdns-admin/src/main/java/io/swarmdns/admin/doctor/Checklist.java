@@ -52,8 +52,9 @@ final class Checklist {
     entries.computeIfAbsent(item, _ -> new ArrayList<>()).add(entry);
   }
 
-  boolean hasFindings(Item item) {
-    return entries.containsKey(item);
+  boolean hasFailed(Item item) {
+    return entries.getOrDefault(item, List.of()).stream()
+        .anyMatch(entry -> entry.state() == State.FAILED);
   }
 
   /// Records that nothing could be checked. The state stays PASSED, so the exit code is not

@@ -94,7 +94,7 @@ public record DoctorHandler(AdminContext context, BindableService service) {
     var item =
         switch (kind) {
           case TLS_CERTIFICATE -> Item.CERTIFICATE;
-          case VAULT_UNUSABLE, VAULT_INCOMPLETE, BACKUP_LOST, LOCK_UNVERIFIED -> Item.BACKUP;
+          case VAULT, VAULT_UNUSABLE, VAULT_INCOMPLETE, BACKUP_LOST, LOCK_UNVERIFIED -> Item.BACKUP;
           case null, default -> Item.STATUS;
         };
     var text =
@@ -115,14 +115,14 @@ public record DoctorHandler(AdminContext context, BindableService service) {
           "no backups are created",
           ShellCommand.of("swarmctl backup setup NAME"));
     }
-    if (!list.hasFindings(Item.BACKUP)) {
+    if (!list.hasFailed(Item.BACKUP)) {
       backups.getGroupsList().stream()
           .flatMap(group -> group.getSaved().getRefusalsList().stream())
           .distinct()
           .forEach(refusal -> list.add(Item.BACKUP, State.FAILED, refusal));
     }
     // A copy is listed under the name of its node, or under the location of its external vault.
-    if (!list.hasFindings(Item.BACKUP)
+    if (!list.hasFailed(Item.BACKUP)
         && backups.getGroupsList().stream()
             .anyMatch(group ->
                 group.getSaved().getNodesList().stream().allMatch(place -> !place.contains("/")))) {
@@ -134,7 +134,14 @@ public record DoctorHandler(AdminContext context, BindableService service) {
     }
     var drill = backups.getDrill();
     var command = ShellCommand.of("swarmctl backup drill --key FILE");
-    if (!backups.hasDrill() || !drill.getFailure().isEmpty() || drill.getDifferingCount() > 0) {
+    boolean hasFailed = !drill.getFailure().isEmpty() || drill.getDifferingCount() > 0;
+    if (hasFailed) {
+      list.add(
+          Item.BACKUP,
+          State.FAILED,
+          "the last drill could not restore the backups; swarmctl backup list shows the cause");
+    }
+    if (!backups.hasDrill() || hasFailed) {
       list.add(
           Item.DRILL,
           State.FAILED,

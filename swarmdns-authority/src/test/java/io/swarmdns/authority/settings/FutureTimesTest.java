@@ -48,6 +48,7 @@ class FutureTimesTest {
                   "HistoryPosition.time_millis",
                   "Fork.written_millis",
                   "BackupDrill.until_millis",
+                  "VaultDrill.until_millis",
                   "OfflineSignatures.requested_millis"),
           "another party has set or signed it",
               List.of(

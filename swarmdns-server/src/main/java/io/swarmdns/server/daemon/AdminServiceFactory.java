@@ -110,6 +110,7 @@ final class AdminServiceFactory {
             new StatusSources(context.pheromones(), jobs.scheduler()::status, clocks::last),
             new IssuerUpdater(context),
             vaults::reachable,
+            vaults,
             context.leaders(),
             transfers.refresh()::comparer,
             others.dnskeyCheck());

@@ -2,24 +2,18 @@ package io.swarmdns.cluster.backup.drill;
 
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.GroupContext;
-import io.swarmdns.backup.vault.Lineages;
-import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.Vault;
-import io.swarmdns.cluster.backup.journal.CommittedEdits;
-import io.swarmdns.cluster.backup.journal.GroupJournal;
-import io.swarmdns.cluster.backup.vault.ListedVault;
+import io.swarmdns.cluster.backup.vault.ExternalVaults;
+import io.swarmdns.proto.BackupDrillOrBuilder;
 import io.swarmdns.proto.DrillOrder;
 import io.swarmdns.proto.DrilledGroup;
-import io.swarmdns.proto.HistoryPosition;
 import io.swarmdns.proto.OpenedKey;
-import io.swarmdns.proto.SavedGroup;
 import io.swarmdns.proto.SignerKeys;
-import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -28,13 +22,20 @@ import java.util.function.Supplier;
 /// as a restore would. If this node holds a placement group, the restored zones are compared with
 /// the live zones at the log index where the replay ended.
 ///
+/// The drill restores once from all vaults together, and once from each external vault alone.
+///
 /// @param groups returns the groups that this node holds, by number
 /// @param vault a combined view of all readable vaults
+/// @param external the external vaults
 /// @param lagMax how long to wait for edits to reach the journal, or this node
 public record BackupDrill(
-    IntFunction<Optional<GroupContext>> groups, Vault vault, Duration lagMax) {
+    IntFunction<Optional<GroupContext>> groups,
+    Vault vault,
+    ExternalVaults external,
+    Duration lagMax) {
 
-  private static final long POLL_MILLIS = 250;
+  /// Limits each cause, because the settings keep hundreds of drills.
+  private static final int CAUSE_LENGTH_MAX = 500;
 
   /// Restores placement groups, normally in a separate process.
   @FunctionalInterface
@@ -54,100 +55,74 @@ public record BackupDrill(
       throws InterruptedException {
     var order = DrillOrder.newBuilder().setSigner(signer).addAllKeys(keys).build();
     var before = cluster.get();
-    var outcome = attempt(before, order, restorer);
+    var outcome = attempt(cluster, order, restorer);
     // A zone that is created, moved or deleted appears to be missing until both journals have the
     // change.
     boolean mayBeTransient =
         !outcome.getFailure().isEmpty()
             && !before.placedZones().equals(cluster.get().placedZones());
-    return mayBeTransient ? attempt(cluster.get(), order, restorer) : outcome;
+    return mayBeTransient ? attempt(cluster, order, restorer) : outcome;
+  }
+
+  /// Shortens the cause of a failure to one line that can be stored.
+  public static String shorten(String cause) {
+    String line = cause.strip().replaceAll("\\s+", " ");
+    return line.length() > CAUSE_LENGTH_MAX ? line.substring(0, CAUSE_LENGTH_MAX) + " ..." : line;
   }
 
   private io.swarmdns.proto.BackupDrill attempt(
-      Settings cluster, DrillOrder order, Restorer restorer) throws InterruptedException {
-    var outcome = io.swarmdns.proto.BackupDrill.newBuilder();
-    var references = new HashMap<Integer, DrillReference>();
-    try {
-      for (var restored : restorer.restore(list(cluster, references), order)) {
-        int number = restored.getGroup();
-        var reference = references.get(number);
-        if (reference != null) {
-          await(() ->
-              groups.apply(number).stream()
-                  .allMatch(live -> live.state().position().index() >= restored.getIndex()));
-          if (!reference.matches(restored)) {
-            outcome.addDiffering(number);
-          }
-        }
-        outcome.setGroups(outcome.getGroups() + 1);
-        outcome.setZones(outcome.getZones() + restored.getZones());
-        outcome.setUntilMillis(Math.max(outcome.getUntilMillis(), restored.getUntilMillis()));
-        outcome.addAllWarnings(restored.getWarningsList());
+      Supplier<Settings> cluster, DrillOrder order, Restorer restorer) throws InterruptedException {
+    var alone = new LinkedHashMap<String, DrillAttempt>();
+    try (var together = new DrillAttempt(groups, lagMax)) {
+      // All listings precede the slow restores, because the order lacks the keys of later backups.
+      together.list(() -> vault, cluster);
+      for (String name : external.names()) {
+        var attempt = new DrillAttempt(groups, lagMax);
+        alone.put(name, attempt);
+        attempt.list(() -> external.openAlone(name), cluster);
       }
-    } catch (IOException | RuntimeException e) {
-      outcome.setFailure(ExceptionText.of(e));
+      var outcome = together.restore(order, restorer).toBuilder();
+      for (var entry : alone.entrySet()) {
+        String name = entry.getKey();
+        var result = entry.getValue().restore(order, restorer);
+        outcome
+            .addVaultsBuilder()
+            .setVault(name)
+            .setZones(result.getZones())
+            .setUntilMillis(result.getUntilMillis())
+            .setFailure(cause(result));
+        entry
+            .getValue()
+            .skipped()
+            .forEach(object ->
+                outcome.addWarnings("the restore from " + name + " alone skipped " + object));
+      }
+      summarizeVaults(outcome);
+      return outcome.build();
     } finally {
-      references.values().forEach(DrillReference::close);
+      alone.values().forEach(DrillAttempt::close);
     }
-    return outcome.build();
   }
 
-  /// Lists the backups of each group once its journal has the edits that this node has applied.
-  /// Group 0 comes first, because its settings state how far the other groups were saved.
-  private Vault list(Settings cluster, Map<Integer, DrillReference> references)
-      throws IOException, InterruptedException {
-    if (cluster.backups().savedGroups().isEmpty()) {
-      throw new IOException("no backups exist yet");
-    }
-    var numbers =
-        vault.list(ObjectName.POINTS).stream()
-            .filter(name -> !name.isOfFiles())
-            .map(name -> Integer.parseInt(name.owner()))
-            .distinct()
-            .sorted()
-            .toList();
-    var listed = new ListedVault(vault);
-    for (int number : numbers) {
-      var group = groups.apply(number);
-      if (group.isPresent()) {
-        references.put(number, DrillReference.of(group.get().state()));
-        long index = group.get().state().position().index();
-        long backupIndex =
-            cluster.backups().savedGroup(number).map(SavedGroup::getIndex).orElse(0L);
-        await(() -> isSaved(group.get(), backupIndex, index));
+  /// Adds the failed vaults to the field `failure`, which is also known to earlier releases.
+  private static void summarizeVaults(io.swarmdns.proto.BackupDrill.Builder outcome) {
+    String common = cause(outcome);
+    var causes = new ArrayList<String>();
+    for (var result : outcome.getVaultsList()) {
+      if (!result.getFailure().isEmpty() && !result.getFailure().equals(common)) {
+        causes.add("cannot restore from " + result.getVault() + " alone: " + result.getFailure());
       }
-      listed.addGroup(number);
     }
-    return listed;
-  }
-
-  private boolean isSaved(GroupContext group, long backupIndex, long index) throws IOException {
-    var segments = vault.list(ObjectName.journal(group.number()));
-    var lineage = group.state().lineage();
-    long saved =
-        segments.stream()
-            .map(ObjectName::position)
-            .filter(end -> !Lineages.excludes(lineage, end))
-            .mapToLong(HistoryPosition::getIndex)
-            .reduce(backupIndex, Math::max);
-    return saved >= index
-        || group
-            .log()
-            .committedAfter(saved, GroupJournal.SEGMENT_BYTES_MAX)
-            .filter(rest -> !CommittedEdits.of(rest.upTo(index)).needSaving())
-            .isPresent();
-  }
-
-  @FunctionalInterface
-  private interface Condition {
-    boolean isMet() throws IOException;
-  }
-
-  /// Waits for at most `lagMax`. After a timeout, the comparison reports the difference.
-  private void await(Condition condition) throws IOException, InterruptedException {
-    long startNanos = System.nanoTime();
-    while (System.nanoTime() - startNanos < lagMax.toNanos() && !condition.isMet()) {
-      Thread.sleep(POLL_MILLIS);
+    if (!causes.isEmpty()) {
+      outcome.setFailure((common.isEmpty() ? "" : common + "; ") + String.join("; ", causes));
     }
+  }
+
+  /// Returns an empty string for a good result.
+  private static String cause(BackupDrillOrBuilder result) {
+    if (result.getFailure().isEmpty() && result.getDifferingCount() > 0) {
+      return "the restored data differs for placement groups " + result.getDifferingList();
+    }
+    return shorten(result.getFailure());
   }
 }

@@ -10,6 +10,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.NoSuchFileException;
 import java.util.List;
 
 /// Gives a drill process read access to the vaults of the node that started the process. The
@@ -45,7 +46,11 @@ public record DrillPipeVault(InputStream in, OutputStream out) implements Vault 
 
   @Override
   public byte[] read(ObjectName name, int bytesMax) throws IOException {
-    var bytes = call(DrillStep.newBuilder().setRead(name.text())).getBytes();
+    var reply = call(DrillStep.newBuilder().setRead(name.text()));
+    if (reply.getMissing()) {
+      throw new NoSuchFileException(name.text());
+    }
+    var bytes = reply.getBytes();
     if (bytes.size() > bytesMax) {
       throw new IOException(
           "backup object " + name + " exceeds the limit of " + bytesMax + " bytes");
@@ -64,10 +69,7 @@ public record DrillPipeVault(InputStream in, OutputStream out) implements Vault 
     try {
       switch (request.getStepCase()) {
         case LIST -> vault.list(request.getList()).forEach(name -> reply.addNames(name.text()));
-        case READ -> {
-          byte[] bytes = vault.read(new ObjectName(request.getRead()), OBJECT_BYTES_MAX);
-          reply.setBytes(UnsafeByteOperations.unsafeWrap(bytes));
-        }
+        case READ -> readInto(reply, vault, new ObjectName(request.getRead()));
         case RESTORED, STEP_NOT_SET ->
             throw new IOException(
                 "the drill process sent a message that is not a list or read request");
@@ -76,5 +78,14 @@ public record DrillPipeVault(InputStream in, OutputStream out) implements Vault 
       reply.setFailure(ExceptionText.of(e));
     }
     return reply.build();
+  }
+
+  private static void readInto(DrillReply.Builder reply, Vault vault, ObjectName name)
+      throws IOException {
+    try {
+      reply.setBytes(UnsafeByteOperations.unsafeWrap(vault.read(name, OBJECT_BYTES_MAX)));
+    } catch (NoSuchFileException _) {
+      reply.setMissing(true);
+    }
   }
 }

@@ -2,6 +2,7 @@ package io.swarmdns.cluster.backup.drill;
 
 import io.swarmdns.authority.memory.MemoryLimitException;
 import io.swarmdns.authority.memory.MemoryMonitor;
+import io.swarmdns.backup.vault.FileStatus;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.proto.DrillOrder;
 import io.swarmdns.proto.DrillStep;
@@ -31,9 +32,9 @@ public final class DrillProcess implements BackupDrill.Restorer {
   /// The approximate memory use of the process without zones. It counts towards the node's limit.
   private static final long PROCESS_BYTES = 96 << 20;
 
-  private List<String> command() {
+  private List<String> command() throws IOException {
     var command = new ArrayList<String>();
-    if (Files.isExecutable(Path.of("/usr/bin/nice"))) {
+    if (FileStatus.exists(Path.of("/usr/bin/nice"))) {
       command.addAll(List.of("/usr/bin/nice", "-n", "19"));
     }
     var classPath = System.getProperty("java.class.path");

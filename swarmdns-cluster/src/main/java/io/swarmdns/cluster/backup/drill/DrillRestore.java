@@ -1,8 +1,6 @@
 package io.swarmdns.cluster.backup.drill;
 
-import com.google.protobuf.ByteString;
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.backup.archive.EpochKeys;
 import io.swarmdns.backup.vault.Lineages;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.cluster.backup.restore.ClusterHistory;
@@ -11,14 +9,11 @@ import io.swarmdns.cluster.backup.restore.MissingBackupData;
 import io.swarmdns.cluster.backup.restore.RestoreSerials;
 import io.swarmdns.proto.DrillOrder;
 import io.swarmdns.proto.DrilledGroup;
-import io.swarmdns.proto.OpenedKey;
 import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -26,25 +21,27 @@ import java.util.Set;
 public final class DrillRestore {
   private DrillRestore() {}
 
-  static Map<ByteString, ByteString> keys(List<OpenedKey> opened) {
-    var keys = new HashMap<ByteString, ByteString>();
-    opened.forEach(key -> keys.put(key.getEpoch(), key.getKey()));
-    return keys;
-  }
-
   /// Selects, replays and checks the backups as a `ClusterRestore` does, but keeps only one group
   /// in memory at a time.
   ///
   /// @throws IOException if a restore would fail, or would require `--incomplete`
   public static List<DrilledGroup> run(Vault vault, DrillOrder order) throws IOException {
-    var signer = order.getSigner();
+    var keys = new DrillKeys(vault, order.getSigner());
     var source =
         new GroupBackupReader.Source(
             vault,
-            signer,
-            EpochKeys.of(signer.getSwarm(), keys(order.getKeysList())),
+            order.getSigner(),
+            keys.stored(order.getKeysList()),
             Optional.empty(),
             new ArrayList<>());
+    try {
+      return restore(source);
+    } catch (IOException e) {
+      throw keys.explain(e, order.getKeysList());
+    }
+  }
+
+  private static List<DrilledGroup> restore(GroupBackupReader.Source source) throws IOException {
     var results = new ArrayList<DrilledGroup>();
     var groups = new ArrayList<GroupBackupReader>();
     var zones = new HashSet<ZoneId>();
@@ -60,7 +57,12 @@ public final class DrillRestore {
         return group.completeSettings();
       }
     });
-    results.set(0, results.getFirst().toBuilder().addAllWarnings(histories.warnings()).build());
+    results.set(
+        0,
+        results.getFirst().toBuilder()
+            .addAllWarnings(histories.warnings())
+            .addAllSkipped(source.problems())
+            .build());
     var missing = MissingBackupData.find(settings.getFirst(), groups, Set.of(), zones);
     if (!missing.isEmpty()) {
       throw new IOException(

@@ -7,6 +7,7 @@ import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.cluster.backup.TestBackups;
 import io.swarmdns.cluster.backup.drill.BackupDrill;
 import io.swarmdns.cluster.backup.drill.DrillRestore;
+import io.swarmdns.cluster.backup.drill.TestExternalVaults;
 import io.swarmdns.cluster.backup.journal.JournalledGroup;
 import io.swarmdns.proto.OpenedKey;
 import io.swarmdns.zone.store.ZoneStore;
@@ -73,7 +74,11 @@ public final class RestoreProbe {
         new GroupContext(0, null, live.state(), null, null, null, null, null, null, null, null);
     var key = OpenedKey.newBuilder().setEpoch(epoch.id()).setKey(epoch.key()).build();
     var drill =
-        new BackupDrill(number -> Optional.of(group).filter(_ -> number == 0), vault, Duration.ZERO)
+        new BackupDrill(
+                number -> Optional.of(group).filter(_ -> number == 0),
+                vault,
+                new TestExternalVaults(Map.of()),
+                Duration.ZERO)
             .run(
                 live.state()::settings,
                 TestBackups.ALICE.signer(),

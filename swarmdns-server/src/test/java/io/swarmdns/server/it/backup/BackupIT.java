@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.server.it.Operator;
 import io.swarmdns.server.it.TestCluster;
 import io.swarmdns.server.it.TestNode;
 import io.swarmdns.testkit.peer.S3Server;
@@ -89,6 +90,7 @@ class BackupIT {
       String drill = n1.ctl("backup", "drill", "--key", identity.toString()).mustSucceed();
       assertTrue(drill.contains("good"), drill);
       assertTrue(n1.ctl("backup", "list").mustSucceed().contains("last drill: "));
+      assertFailedDrillsAreReported(n1, identity, shared);
 
       n1.kill();
       n2.stop();
@@ -144,6 +146,32 @@ class BackupIT {
           "the most recent cluster is restored",
           () -> third.answers("www.planted1.example.", "192.0.2.9"));
     }
+  }
+
+  private void assertFailedDrillsAreReported(TestNode node, Path identity, Path shared)
+      throws Exception {
+    var owner = new Operator(node, directory);
+    owner.expect(1, "backup drill --key " + directory.resolve("missing.key"));
+    assertFalse(node.ctl("status").text().contains("drill failed"));
+    owner.run("backup keygen " + directory.resolve("stranger"));
+    owner.expect(
+        1, "backup drill --key " + directory.resolve("stranger.key"), "for other recipients");
+    owner.awaitRaised("drill-failed", "for other recipients");
+
+    // The verifier cannot repair a directory that is not mounted.
+    var unmounted = Files.move(shared, shared.resolveSibling("unmounted"));
+    var failed = node.ctl("backup", "drill", "--key", "" + identity);
+    assertEquals(1, failed.code(), failed.text());
+    assertTrue(failed.text().matches("(?s).*\ns3://\\S+ +4 [^\n]* good\n.*"), failed.text());
+    owner.awaitRaised(
+        "drill-failed", "cannot restore from " + shared + " alone: the directory does not exist");
+    owner.run("backup list", "LAST READ IN FULL", "alone: the directory does not exist");
+    owner.run("backup list -o json", "'drill':'failed'", "'drill':'good'");
+    owner.run("backup report -o json", "{'vault':'" + shared + "'");
+
+    Files.move(unmounted, shared);
+    owner.run("backup drill --key " + identity);
+    owner.awaitResolved("drill-failed");
   }
 
   private void assertFormerRecipientsAreNamed(TestNode node) throws Exception {
