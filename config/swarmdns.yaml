@@ -547,8 +547,8 @@ backup:
   # [size in GiB or TiB, or 0 for no limit] SWARMDNS_BACKUP_QUOTA
   #quota: 0
 
-  # Interval at which a node reads and verifies all backups that it stores. Damaged parts are
-  # fetched again from other nodes.
+  # Interval at which each node's backups and each external vault are read in full. Damaged
+  # objects are replaced with copies from other vaults.
   # [duration in ms, s, m, h or d, from 60s to 31536000s] SWARMDNS_BACKUP_SCRUB_EVERY
   #scrub-every: 7d
 

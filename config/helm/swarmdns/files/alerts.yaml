@@ -350,7 +350,7 @@ groups:
         expr: swarmdns_backup_missing_objects > 0
         labels: {severity: critical}
         annotations:
-          summary: "Older backups on {{ $labels.instance }} need an object that is missing from all nodes"
+          summary: "The newest backup on {{ $labels.instance }} needs an object that no vault can replace"
           description: "The node's log names the object. swarmctl backup verify --key FILE VAULT shows which backups are complete, and swarmctl backup now creates a new backup."
       - alert: SwarmdnsBackupNotScrubbed
         expr: swarmdns_backup_scrub_age_seconds > 15 * 86400

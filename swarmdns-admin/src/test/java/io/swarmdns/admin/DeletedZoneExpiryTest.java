@@ -22,12 +22,21 @@ class DeletedZoneExpiryTest {
   private static final Duration BACKUPS_KEPT = Duration.ofDays(100);
   private static final Map<String, String> SETTINGS =
       Map.of(
-          "keys", "key {kind: DELETED_ZONE_KEYS name: 'a.test.'} signed_zone {}",
-          "orphan", "key {kind: POOL name: 'web'} steering {lifetime: ZONE_DELETED}",
-          "pool", "key {kind: POOL name: 'web'} steering {lifetime: ZONE_EXISTS}",
-          "saved", "key {kind: SAVED_GROUP name: '0'} saved_group {}",
-          "recipient", "key {kind: BACKUP_RECIPIENT name: 'alice'} backup_recipient {}",
-          "failing", "key {kind: UNSAVED_GROUP name: '0'} unsaved_group {why: 'disk full'}");
+          "keys",
+          "key {kind: DELETED_ZONE_KEYS name: 'a.test.'} signed_zone {}",
+          "orphan",
+          "key {kind: POOL name: 'web'} steering {lifetime: ZONE_DELETED}",
+          "pool",
+          "key {kind: POOL name: 'web'} steering {lifetime: ZONE_EXISTS}",
+          "saved",
+          "key {kind: SAVED_GROUP name: '0'} saved_group {}",
+          "recipient",
+          "key {kind: BACKUP_RECIPIENT name: 'alice'} backup_recipient {}",
+          "outdated",
+          "key {kind: VAULT_STATE name: 'n1'} vault_state {holder: 'n1' outdated_since_millis: %d}"
+              .formatted(NOW - Duration.ofDays(300).toMillis()),
+          "failing",
+          "key {kind: UNSAVED_GROUP name: '0'} unsaved_group {why: 'disk full'}");
 
   private final DeletedZoneExpiry expiry =
       new DeletedZoneExpiry(RetentionTime.start(NOW, NOW), trustedAt(NOW));
@@ -49,6 +58,8 @@ class DeletedZoneExpiryTest {
     "pool,   32,  recipient,               false",
     "keys,   131, recipient saved,         false",
     "keys,   132, recipient saved,         true",
+    "keys,   331, recipient saved outdated, false",
+    "keys,   332, recipient saved outdated, true",
     "keys,   132, recipient saved failing, false"
   })
   void aSettingExpiresIfNeitherAnUndeleteNorABackupNeedsIt(

@@ -84,6 +84,21 @@ class S3VaultTest {
     return new S3Vault((VaultPlace.Bucket) place, PART_BYTES);
   }
 
+  @ParameterizedTest
+  @EnumSource
+  void onlyAReplacementOverwritesAnObject(Store store) throws IOException {
+    var vault = vault(store, "replace");
+    vault.put(POINT, random(10));
+    assertThrows(IOException.class, () -> vault.put(POINT, random(20)));
+
+    vault.replace(POINT, random(20));
+
+    assertEquals(20, vault.listAll().get(POINT).size());
+    try (var in = vault.open(POINT)) {
+      assertArrayEquals(random(20), in.readAllBytes());
+    }
+  }
+
   private static byte[] random(int bytes) {
     byte[] random = new byte[bytes];
     new Random(bytes).nextBytes(random);

@@ -9,7 +9,7 @@ import java.util.OptionalLong;
 ///   `local`, `durable`, `full`, `under_spread`, or `none` for groups without a backup
 /// @param durableAgeSeconds the maximum, over all groups, of the age of the group's newest backup
 ///   that is stored in two regions; empty if there is no such backup
-/// @param missingObjects the number of objects that this node's backups need but that no node has
+/// @param missingObjects the number of irreparable objects of the newest backups on this node
 /// @param scrubAgeSeconds the time since this node last verified all its backups; empty if it never
 ///   has
 /// @param drillAgeSeconds the time since the last successful restore drill; empty if there was none

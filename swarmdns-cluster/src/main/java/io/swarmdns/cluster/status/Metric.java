@@ -279,7 +279,7 @@ public enum Metric {
   BACKUP_MISSING(
       Kind.GAUGE,
       "swarmdns_backup_missing_objects",
-      "Objects that the backups on this node need but that no node has."),
+      "Damaged or missing objects of the newest backups on this node that no vault can replace."),
   BACKUP_SCRUB_AGE(
       Kind.GAUGE,
       "swarmdns_backup_scrub_age_seconds",

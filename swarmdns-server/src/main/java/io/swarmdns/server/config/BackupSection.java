@@ -120,8 +120,8 @@ public record BackupSection(
           ValueTypes.duration(Duration.ofMinutes(1), Duration.ofDays(365)),
           "7d",
           """
-          Interval at which a node reads and verifies all backups that it stores. Damaged parts
-          are fetched again from other nodes.\
+          Interval at which each node's backups and each external vault are read in full. Damaged
+          objects are replaced with copies from other vaults.\
           """);
 
   private static ValueType.Single<Duration> keep() {

@@ -1,0 +1,255 @@
+package io.swarmdns.backup.care;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import io.swarmdns.backup.archive.ArchiveWriter;
+import io.swarmdns.backup.archive.Epoch;
+import io.swarmdns.backup.archive.Journal;
+import io.swarmdns.backup.archive.Points;
+import io.swarmdns.backup.archive.StoredContents;
+import io.swarmdns.backup.care.VaultVerifier.Step;
+import io.swarmdns.backup.keys.BackupIdentity;
+import io.swarmdns.backup.keys.PointSigner;
+import io.swarmdns.backup.keys.Recipient;
+import io.swarmdns.backup.vault.BackupAges;
+import io.swarmdns.backup.vault.DirectoryVault;
+import io.swarmdns.backup.vault.Keeping;
+import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.backup.vault.RetentionPolicy;
+import io.swarmdns.backup.vault.Room;
+import io.swarmdns.backup.vault.Vault;
+import io.swarmdns.proto.JournalEntry;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The vault has three daily backups, each with two journal segments. Only the last two are
+/// retained.
+class VaultVerifierTest {
+  private static final long DAY = 86_400;
+  private static final long NOW = Instant.parse("2025-01-01T12:00:00Z").getEpochSecond();
+  private static final Duration KEPT = Duration.ofHours(36);
+  private static final PointSigner SIGNER =
+      new PointSigner(ByteString.copyFromUtf8("sixteen bytes..."), new byte[] {7});
+  private static final PointSigner OTHER =
+      new PointSigner(ByteString.copyFromUtf8("another cluster."), new byte[] {8});
+  private static final SecureRandom RANDOM = new SecureRandom();
+  private static final Recipient ALICE = BackupIdentity.create(SIGNER.keys(), RANDOM).recipient();
+  private static final ObjectName EXPIRED = ObjectName.ofPoint(0, NOW - 3 * DAY);
+  private static final ObjectName OLDER = ObjectName.ofPoint(0, NOW - 2 * DAY);
+  private static final ObjectName NEWEST = ObjectName.ofPoint(0, NOW - DAY);
+
+  @TempDir Path home;
+
+  private DirectoryVault vault;
+  private DirectoryVault copy;
+  private VaultVerifier verifier;
+
+  @BeforeEach
+  void saveBackups() throws IOException {
+    vault = new DirectoryVault(home.resolve("vault"));
+    copy = new DirectoryVault(home.resolve("copy"));
+    verifier = new VaultVerifier(vault, SIGNER.keys(), Pace.NONE);
+    var previous = save(SIGNER, EXPIRED, 10, ByteString.EMPTY);
+    save(SIGNER, NEWEST, 14, save(SIGNER, OLDER, 12, previous));
+    for (var name : vault.list("")) {
+      copy.put(name, vault.read(name, ObjectName.POINT_BYTES_MAX));
+    }
+  }
+
+  private ByteString save(PointSigner signer, ObjectName point, long index, ByteString previous)
+      throws IOException {
+    var epoch = Epoch.begin(vault, signer, List.of(ALICE), RANDOM);
+    for (long after = index; after < index + 2; after++) {
+      var entry = JournalEntry.newBuilder().setIndex(after + 1).build();
+      Journal.add(
+          vault, epoch, new Journal.Range(0, 1, after, after + 1), List.of(entry), signer, RANDOM);
+    }
+    try (var writer = new ArchiveWriter(vault, epoch, RANDOM)) {
+      writer.begin("stream");
+      writer.write(new byte[1000]);
+      var state =
+          new Points.State(0, point.sequence(), previous, index, 1, point.sequence() * 1000);
+      return Points.add(vault, epoch, state, writer.finish(), signer);
+    } finally {
+      for (var name : vault.list("")) {
+        Files.setLastModifiedTime(file(name), FileTime.from(Instant.ofEpochSecond(NOW - 3 * DAY)));
+      }
+    }
+  }
+
+  private Path file(ObjectName name) {
+    return vault.directory().resolve(name.text());
+  }
+
+  private static ObjectName segment(long after) {
+    return ObjectName.ofJournal(0, 1, after, after + 1);
+  }
+
+  private List<ObjectName> objectsOf(ObjectName point) throws IOException {
+    return new StoredContents().point(copy.read(point, ObjectName.POINT_BYTES_MAX)).objects();
+  }
+
+  private VaultVerifier.Report run(Map<String, Vault> sources, Step... steps) throws Exception {
+    var policy =
+        new RetentionPolicy(new Keeping(KEPT, KEPT, KEPT, KEPT), BackupAges.byCalendar(NOW));
+    return verifier.run(
+        new VaultVerifier.Task(
+            Map.of(NEWEST, 16L), _ -> true, Optional.of(policy), sources, Set.of(steps)));
+  }
+
+  private List<ObjectName> lost(Step... steps) throws Exception {
+    return run(Map.of(), steps).losses().stream().map(Loss::point).toList();
+  }
+
+  private void flip(ObjectName name, int offset) throws IOException {
+    var modified = Files.getLastModifiedTime(file(name));
+    byte[] bytes = Files.readAllBytes(file(name));
+    bytes[offset] ^= 1;
+    Files.setLastModifiedTime(Files.write(file(name), bytes), modified);
+  }
+
+  private void assertSameAsCopy() throws IOException {
+    assertEquals(copy.list(""), vault.list(""));
+    for (var name : copy.list("")) {
+      assertEquals(
+          -1, Files.mismatch(file(name), copy.directory().resolve(name.text())), name.text());
+    }
+  }
+
+  @Test
+  void anHourlyRunFindsAndRepairsEveryTruncatedObject() throws Exception {
+    for (var name : vault.list("")) {
+      verifier = new VaultVerifier(vault, SIGNER.keys(), Pace.NONE);
+      Files.write(file(name), new byte[0]);
+
+      assertEquals(1, lost().size(), name.text());
+      assertEquals(List.of(), run(Map.of("copy", copy)).losses(), name.text());
+      assertSameAsCopy();
+    }
+  }
+
+  /// The byte at offset 10 is part of the cluster ID of a signed object.
+  @Test
+  void onlyACompleteReadFindsAFlippedBit() throws Exception {
+    assertEquals(List.of(), lost());
+    for (var name : vault.list("")) {
+      flip(name, 10);
+
+      assertEquals(List.of(), lost(), name.text());
+      assertEquals(List.of(name), run(Map.of("copy", copy), Step.READ_ALL).damaged());
+      assertSameAsCopy();
+    }
+  }
+
+  @Test
+  void anEmptiedVaultIsRefilledWithTheRetainedBackups() throws Exception {
+    run(Map.of(), Step.PRUNE);
+    var retained = vault.list("");
+    for (var name : retained) {
+      vault.delete(name);
+    }
+    assertEquals(List.of(NEWEST), lost());
+
+    assertEquals(List.of(), run(Map.of("copy", copy)).losses());
+    assertEquals(retained, vault.list(""));
+  }
+
+  @Test
+  void aMissingSegmentIsALossUnlessItEndsAnOlderJournal() throws Exception {
+    vault.delete(segment(13));
+    assertEquals(List.of(), lost());
+    assertEquals(List.of(OLDER), run(Map.of()).gaps());
+
+    vault.delete(segment(10));
+    vault.delete(segment(15));
+    assertEquals(List.of(NEWEST, EXPIRED), lost());
+  }
+
+  @Test
+  void anUnreadableObjectIsReportedButNotReplaced() throws Exception {
+    var pack = objectsOf(NEWEST).getLast();
+    Files.delete(file(pack));
+    Files.createDirectory(file(pack));
+
+    var loss = run(Map.of("copy", copy), Step.READ_ALL).losses().getFirst();
+
+    assertTrue(loss.causes().getFirst().startsWith(pack + " cannot be read"), loss.toString());
+    assertFalse(loss.needsNewBackup());
+    assertTrue(Files.isDirectory(file(pack)));
+  }
+
+  @Test
+  void theNewestIntactBackupIsKeptWithAllLaterJournals() throws Exception {
+    vault.delete(objectsOf(NEWEST).getLast());
+    vault.delete(objectsOf(OLDER).getLast());
+
+    assertEquals(0, run(Map.of(), Step.PRUNE).pruning().deleted());
+  }
+
+  @Test
+  void aDamagedPointKeepsWhatItCouldNeedWhileOtherBackupsExpire() throws Exception {
+    Files.write(file(NEWEST), new byte[0]);
+
+    assertEquals(List.of(EXPIRED), run(Map.of(), Step.PRUNE).pruning().expired());
+
+    assertEquals(List.of(OLDER, NEWEST), vault.list(ObjectName.POINTS));
+    assertEquals(List.of(), vault.lacking(objectsOf(NEWEST)));
+    assertTrue(vault.has(segment(15)));
+  }
+
+  @Test
+  void theObjectsOfAnotherClusterAreNeitherChangedNorReported() throws Exception {
+    var foreignPoint = ObjectName.ofPoint(0, NOW - 9 * DAY);
+    save(OTHER, foreignPoint, 1, ByteString.EMPTY);
+    Files.write(file(foreignPoint), Arrays.copyOf(Files.readAllBytes(file(foreignPoint)), 100));
+    var foreign = copy.lacking(vault.list(""));
+
+    assertEquals(List.of(), lost(Step.READ_ALL, Step.PRUNE));
+
+    assertEquals(List.of(), vault.lacking(foreign));
+    assertFalse(vault.has(EXPIRED));
+  }
+
+  @Test
+  void aFullVaultIsPrunedAndThenRepaired() throws Exception {
+    var pack = objectsOf(NEWEST).getLast();
+    vault.delete(pack);
+    long bytes = run(Map.of()).bytes();
+    verifier =
+        new VaultVerifier(
+            new DirectoryVault(vault.directory(), new Room(0, bytes)), SIGNER.keys(), Pace.NONE);
+
+    assertEquals(1, run(Map.of("copy", copy), Step.PRUNE).losses().size());
+    assertEquals(List.of(), run(Map.of("copy", copy)).losses());
+  }
+
+  @Test
+  void aListingThatFailsDeletesNothing() throws Exception {
+    var points = vault.directory().resolve("points");
+    var elsewhere = Files.move(points, home.resolve("points"));
+    Files.createSymbolicLink(points, points); // every access now fails with ELOOP
+
+    assertThrows(IOException.class, () -> run(Map.of(), Step.PRUNE));
+
+    Files.delete(points);
+    Files.move(elsewhere, points);
+    assertSameAsCopy();
+  }
+}
