@@ -93,7 +93,7 @@ class S3VaultTest {
 
     vault.replace(POINT, random(20));
 
-    assertEquals(20, vault.listAll().get(POINT).size());
+    assertEquals(List.of(20L), vault.listAll().values().stream().map(ListedObject::size).toList());
     try (var in = vault.open(POINT)) {
       assertArrayEquals(random(20), in.readAllBytes());
     }

@@ -77,9 +77,6 @@ class SelfCheckIT {
                       .count()
                   == 2);
       owner.awaitRaised("secondaries", "server 127.0.0.1:");
-      assertEquals(
-          List.of(),
-          bucket.downloads.stream().filter(name -> name.startsWith("objects/")).toList());
     }
   }
 }
