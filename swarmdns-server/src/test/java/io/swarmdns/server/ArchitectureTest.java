@@ -18,6 +18,8 @@ import io.swarmdns.backup.vault.Retention;
 import io.swarmdns.cluster.clock.ClockMonitor;
 import io.swarmdns.system.NodeClock;
 import io.swarmdns.system.TrustedTime;
+import java.io.File;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -156,6 +158,37 @@ class ArchitectureTest {
         .should()
         .callConstructor(TrustedTime.class, long.class)
         .check(WITH_COMMAND_LINE);
+  }
+
+  /// These methods return false, zero or null after any I/O error, so that a failing disk looks
+  /// like an empty one. The backup code uses `FileStatus` instead.
+  @Test
+  void theBackupCodeDoesNotMistakeAnIoErrorForAMissingFile() {
+    noClasses()
+        .that()
+        .resideInAPackage("..backup..")
+        .or()
+        .haveNameMatching(SERVER + "\\.cli\\.Restore.*")
+        .should()
+        .accessTargetWhere(
+            DescribedPredicate.describe(
+                "the target hides I/O errors", ArchitectureTest::hidesIoErrors))
+        .check(WITH_COMMAND_LINE);
+  }
+
+  private static boolean hidesIoErrors(JavaAccess<?> access) {
+    var owner = access.getTargetOwner();
+    if (owner.isEquivalentTo(Files.class)) {
+      return access
+          .getName()
+          .matches(
+              "exists|notExists|is(Directory|RegularFile|SymbolicLink|Readable|Writable|Executable)");
+    }
+    return owner.isEquivalentTo(File.class)
+        && access
+            .getName()
+            .matches(
+                "exists|is(Directory|File|Hidden)|can\\w+|length|lastModified|list(Files)?|get\\w+Space");
   }
 
   /// The released API of quantumbackup takes the time as a plain number.
