@@ -168,9 +168,9 @@ class KeyRepairIT {
           () -> AgingCluster.identity(n1).load().issuerKey().orElseThrow().equals(keys));
       owner.run("issuer show", wrong);
       owner.run("backup now");
-      owner.run("status", "drill with each backup key");
+      owner.run("status", "with each backup key");
       owner.run("backup drill --key " + key);
-      assertFalse(owner.run("status").contains("drill with each backup key"));
+      assertFalse(owner.run("status").contains("with each backup key"));
       owner.run("backup verify " + n1.vault() + " --key " + key + " --signer " + wrong);
     }
   }
