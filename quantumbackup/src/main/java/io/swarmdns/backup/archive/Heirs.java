@@ -111,16 +111,21 @@ public final class Heirs {
       return identity;
     }
     var failures = new ArrayList<IOException>();
-    var keys = StoredKey.readAll(vault, failures);
-    for (var each : trusted(identity, keys)) {
-      if (each.signer().getSwarm().equals(cluster)) {
-        return each;
+    var own = new ArrayList<StoredKey>();
+    for (var name : vault.list(StoredKey.PREFIX)) {
+      var key = StoredKey.read(vault, name, failures).filter(one -> one.cluster().equals(cluster));
+      key.ifPresent(own::add);
+      // Each key has all successions of its cluster, so the first intact key usually suffices.
+      for (var each : trusted(identity, key.stream().toList())) {
+        if (each.signer().getSwarm().equals(cluster)) {
+          return each;
+        }
       }
     }
     if (!failures.isEmpty()) {
       throw failures.getFirst();
     }
-    var own = keys.stream().filter(key -> key.cluster().equals(cluster)).toList();
+
     if (own.isEmpty()) {
       return identity;
     }

@@ -147,6 +147,10 @@ public final class SavedClusters {
     return signers.stream().anyMatch(signer -> signer.getSwarm().equals(key.cluster()));
   }
 
+  public boolean hasTrusted() {
+    return !trusted.isEmpty();
+  }
+
   /// Returns the clusters that the identity trusts. Each heir follows its predecessor.
   ///
   /// @throws IOException if there is no such cluster

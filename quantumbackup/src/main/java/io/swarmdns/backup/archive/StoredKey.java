@@ -28,22 +28,26 @@ record StoredKey(SignedPoint signed, EpochKey content) {
   /// @param failures receives the error for each key that cannot be read
   /// @throws IOException if the vault cannot be listed
   static List<StoredKey> readAll(Vault vault, List<IOException> failures) throws IOException {
-    // A versioned bucket may still have the original of an overwritten key.
-    var versions =
-        new JoinedVault(
-            List.of(vault),
-            (name, bytes) -> parse(name, bytes).filter(StoredKey::looksIntact).isPresent());
     var keys = new ArrayList<StoredKey>();
     for (var name : vault.list(PREFIX)) {
-      try {
-        parse(name, versions.read(name, BYTES_MAX)).ifPresent(keys::add);
-      } catch (NoSuchFileException _) {
-        // Retention has deleted the key since the listing.
-      } catch (IOException e) {
-        failures.add(e);
-      }
+      read(vault, name, failures).ifPresent(keys::add);
     }
     return keys;
+  }
+
+  /// Reads one key, like [#readAll].
+  static Optional<StoredKey> read(Vault vault, ObjectName name, List<IOException> failures) {
+    // A versioned bucket may still have the original of an overwritten key.
+    JoinedVault.Check isIntact =
+        (_, bytes) -> parse(name, bytes).filter(StoredKey::looksIntact).isPresent();
+    try {
+      return parse(name, new JoinedVault(List.of(vault), isIntact).read(name, BYTES_MAX));
+    } catch (NoSuchFileException _) {
+      return Optional.empty(); // Retention has deleted the key since the listing.
+    } catch (IOException e) {
+      failures.add(e);
+      return Optional.empty();
+    }
   }
 
   private static Optional<StoredKey> parse(ObjectName name, byte[] bytes) {

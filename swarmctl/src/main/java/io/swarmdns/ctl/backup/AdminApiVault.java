@@ -23,7 +23,10 @@ record AdminApiVault(ClusterClient cluster) implements Vault {
   /// the running cluster. The key file may have been created for an earlier cluster, if the running
   /// cluster was restored from that cluster's backups.
   BackupIdentity identity(BackupKeyOption key, ProcessContext context) throws IOException {
-    var identity = key.read(context);
+    return trusting(key.read(context));
+  }
+
+  BackupIdentity trusting(BackupIdentity identity) throws IOException {
     var running = signer(cluster);
     // A node without the issuing key does not know the signer before the first backup.
     return running.isEmpty() ? identity : Heirs.trusting(running.get().getSwarm(), this, identity);

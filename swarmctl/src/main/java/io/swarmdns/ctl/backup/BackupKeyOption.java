@@ -1,10 +1,10 @@
 package io.swarmdns.ctl.backup;
 
-import io.swarmdns.backup.archive.Heirs;
 import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.keys.IdentityFile;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.ProcessContext;
+import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,10 +28,16 @@ public final class BackupKeyOption {
   @Option(names = "--signer", paramLabel = "FINGERPRINT", description = SIGNER_HELP)
   private List<String> signers = List.of();
 
-  /// Reads a key file, and follows the restores from its cluster to the running one.
+  /// Reads a key file, and follows the restores from its cluster to the running one. If that fails,
+  /// the result trusts only the key file's cluster, but can still decrypt.
   public static BackupIdentity identity(Path file, CommandSession session) throws IOException {
-    var vault = new AdminApiVault(session.cluster());
-    return Heirs.of(List.of(vault), of(file).read(session.context())).getLast();
+    var identity = of(file).read(session.context());
+    try {
+      return new AdminApiVault(session.cluster()).trusting(identity);
+    } catch (IOException e) {
+      session.warn("cannot verify the cluster's backups with " + file + ": " + ExceptionText.of(e));
+      return identity;
+    }
   }
 
   static BackupKeyOption of(Path file) {

@@ -29,6 +29,7 @@ import java.io.Console;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -217,13 +218,16 @@ public final class RestoreCommand implements Callable<Integer> {
     var identity = IdentityFile.read(Files.readString(key), passphrase()).alsoTrusting(signers);
     var found = SavedClusters.in(from, identity);
     var out = spec.commandLine().getOut();
-    for (var other : found.decryptable()) {
-      for (var signer : UntrustedSigners.in(from, other)) {
-        out.println("warning: cluster " + other.id() + ": " + signer.advice());
+    if (!found.hasTrusted()) {
+      // A node's disk or the backups themselves may reveal the fingerprint that the error requests.
+      for (var other : found.decryptable()) {
+        UntrustedSigners.in(from, other)
+            .forEach(signer -> out.println("warning: " + signer.advice()));
       }
+      out.flush();
     }
-    out.flush();
     var saved = found.select(cluster);
+    found.notices().forEach(sentence -> out.println("warning: " + sentence));
     found.damage().forEach(sentence -> out.println("warning: " + sentence));
     found.unprovenHeirs().forEach(sentence -> out.println("warning: " + sentence));
     checkSigners(saved);
@@ -327,8 +331,18 @@ public final class RestoreCommand implements Callable<Integer> {
   /// zone files only if `swarm.follow` is set.
   private static Optional<String> unreadZoneFiles(Configuration configuration) {
     var directory = configuration.zones().directory();
-    var names = directory.toFile().list();
-    return configuration.cluster().follow() || names == null || names.length == 0
+    if (configuration.cluster().follow()) {
+      return Optional.empty();
+    }
+    boolean isEmpty;
+    try (var names = Files.list(directory)) {
+      isEmpty = names.findAny().isEmpty();
+    } catch (NoSuchFileException _) {
+      isEmpty = true;
+    } catch (IOException _) {
+      isEmpty = false; // The directory may contain files.
+    }
+    return isEmpty
         ? Optional.empty()
         : Optional.of(
             "the zone files in "

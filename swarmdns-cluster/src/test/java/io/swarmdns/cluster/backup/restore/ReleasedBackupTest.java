@@ -7,8 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.backup.archive.AmbiguousHistoryException;
+import io.swarmdns.backup.archive.BackupVerifier;
+import io.swarmdns.backup.archive.Epoch;
+import io.swarmdns.backup.archive.SavedClusters;
 import io.swarmdns.backup.keys.IdentityFile;
 import io.swarmdns.backup.vault.DirectoryVault;
+import io.swarmdns.backup.vault.VaultPlace;
+import io.swarmdns.cluster.backup.TestBackups;
+import io.swarmdns.cluster.backup.journal.JournalledGroup;
+import io.swarmdns.cluster.backup.keys.BackupSigners;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneStore;
@@ -19,14 +26,18 @@ import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Verifies that the backups of each release can still be restored. The README beside the backups
@@ -93,6 +104,86 @@ class ReleasedBackupTest {
   @Test
   void aLinkedForkIsResolvedWithoutTheOperator() throws Exception {
     assertRestored(released().resolveSibling("0.2.0").resolve("forked"), List.of());
+  }
+
+  /// The rows give the vault, the key file, the start of the cluster ID if the key trusts several
+  /// clusters, and a zone with the last byte of the address of its name `www`.
+  @ParameterizedTest
+  @CsvSource({
+    "0.1.0/backup, golden.key, '', second.test., 1",
+    "56f926ae/backup, golden.key, '', g1.test., 1",
+    "14d852be/backup, golden.key, '', g1.test., 1",
+    "0.2.0/forked, golden.key, '', g1.test., 1",
+    "0.3.0/shared, golden.key, '', first.test., 2",
+    "0.3.0/shared, second.key, f843aaec, second.test., 3",
+    "0.3.0/shared, second.key, a6bed6ca, second.test., 4"
+  })
+  void aRestoredClusterContinuesInTheReleasedVault(
+      String vault, String key, String id, String zone, int address, @TempDir Path copy)
+      throws Exception {
+    var original = released().resolveSibling(vault);
+    try (var files = Files.walk(original)) {
+      for (Path file : files.skip(1).toList()) {
+        Files.copy(file, copy.resolve(original.relativize(file)));
+      }
+    }
+    var identity =
+        IdentityFile.read(Files.readString(original.resolveSibling(key)), PASSPHRASE.toCharArray());
+    List<VaultPlace> places = List.of(new VaultPlace.Directory(copy));
+    var signer = TestBackups.SIGNER;
+    String heirId = HexFormat.of().formatHex(signer.keys().getSwarm().toByteArray());
+    var former = SavedClusters.in(places, identity).select(id);
+    Map<String, Integer> expected;
+    try (var heir = new JournalledGroup(0)) {
+      heir.startSpan(); // The restored snapshot replaces this first entry.
+      var snapshot = new ByteArrayOutputStream();
+      try (var backup = open(former)) {
+        assertEquals(List.of(), backup.missing());
+        backup.addSuccessor(signer.keys());
+        backup.writeTo(snapshot);
+      }
+      heir.state().restore(new ByteArrayInputStream(snapshot.toByteArray()), 1, 1);
+      assertEquals(address, heir.zones().get(zone));
+
+      var part = new DirectoryVault(copy).part(heirId);
+      var successions = heir.state().settings().backups().backupSuccessions();
+      var epoch =
+          Epoch.begin(part, signer, List.of(identity.recipient()), successions, new SecureRandom());
+      heir.nowMillis = LATER_MILLIS;
+      heir.savePoint(part, epoch, signer);
+      heir.edit(99, zone);
+      heir.saveJournal(part, epoch, signer, 1, heir.last());
+      expected = heir.zones();
+    }
+    var found = SavedClusters.in(places, identity);
+    assertThrows(IOException.class, () -> found.select(""));
+    try (var backup = open(found.select(heirId))) {
+      assertEquals(99, expected.get(zone));
+      assertEquals(expected, RestoreProbe.restore(backup));
+    }
+    var report = BackupVerifier.verify(found, _ -> {});
+    assertTrue(report.isGood(), report.toString());
+  }
+
+  @Test
+  void aKeyOfAnotherClusterOpensReleasedBackupsWithTheSigner() throws Exception {
+    var release = released().resolveSibling("0.3.0");
+    var golden =
+        IdentityFile.read(
+            Files.readString(release.resolve("golden.key")), PASSPHRASE.toCharArray());
+    var foreign = golden.believing(TestBackups.SIGNER.keys());
+    List<VaultPlace> places = List.of(new VaultPlace.Directory(release.resolve("shared")));
+    assertThrows(IOException.class, () -> SavedClusters.in(places, foreign).select(""));
+    var fingerprint = List.of(BackupSigners.text(golden.signer().getEd25519()));
+    try (var backup =
+        open(SavedClusters.in(places, foreign.alsoTrusting(fingerprint)).select(""))) {
+      assertEquals(Map.of("first.test.", 2), RestoreProbe.restore(backup));
+    }
+  }
+
+  private static ClusterRestore open(SavedClusters.Cluster cluster) throws IOException {
+    return ClusterRestore.open(
+        cluster.vault(), cluster.identity(), Long.MAX_VALUE, LATER_MILLIS, new ArrayList<>());
   }
 
   private static void assertRestored(Path vault, List<String> branches) throws IOException {
