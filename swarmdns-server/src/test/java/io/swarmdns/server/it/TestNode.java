@@ -1,5 +1,8 @@
 package io.swarmdns.server.it;
 
+import com.google.protobuf.ByteString;
+import io.swarmdns.backup.keys.IdentityFile;
+import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.server.InProcessDaemonCommand;
 import io.swarmdns.server.config.ConfigurationException;
 import io.swarmdns.server.it.JavaProgram.Result;
@@ -17,6 +20,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -190,6 +194,16 @@ public final class TestNode implements AutoCloseable {
     var arguments = new ArrayList<>(List.of("--from", vault, "--key", key.toString()));
     arguments.addAll(List.of(more));
     return JavaProgram.SWARMDNSD.run(command("restore", arguments.toArray(new String[0])));
+  }
+
+  /// Copies a backup key file, as if its key had been generated at another cluster.
+  public static Path keyOfOtherCluster(Path key) throws IOException {
+    char[] passphrase = JavaProgram.PASSPHRASE.toCharArray();
+    var other = new PointSigner(ByteString.copyFrom(new byte[16]), new byte[] {1});
+    var identity = IdentityFile.read(Files.readString(key), passphrase).believing(other.keys());
+    return Files.writeString(
+        key.resolveSibling("foreign.key"),
+        IdentityFile.write(identity, passphrase, new SecureRandom()));
   }
 
   /// Runs `swarmdnsd recover`. The node must be stopped.

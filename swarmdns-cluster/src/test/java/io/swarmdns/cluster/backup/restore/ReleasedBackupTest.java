@@ -107,10 +107,11 @@ class ReleasedBackupTest {
   }
 
   /// The rows give the vault, the key file, the start of the cluster ID if the key trusts several
-  /// clusters, and a zone with the last byte of the address of its name `www`.
+  /// clusters, and a zone with the last byte of the address of its name `www`, or -1 if it has
+  /// none.
   @ParameterizedTest
   @CsvSource({
-    "0.1.0/backup, golden.key, '', second.test., 1",
+    "0.1.0/backup, golden.key, '', second.test., -1",
     "56f926ae/backup, golden.key, '', g1.test., 1",
     "14d852be/backup, golden.key, '', g1.test., 1",
     "0.2.0/forked, golden.key, '', g1.test., 1",

@@ -52,14 +52,16 @@ class BackupIT {
       assertNotEquals(0, n1.ctl("backup", "now").code()); // there is no recipient yet
       n1.ctl("backup", "keygen", alice.toString()).mustSucceed();
       store.await();
-      n1.ctl("backup", "recipients", "add", "alice", alice + ".pub").mustSucceed();
+      String added = n1.ctl("backup", "recipients", "add", "alice", alice + ".pub").mustSucceed();
+      String signer = "--signer=" + added.substring(added.lastIndexOf(' ')).strip();
+      var foreign = TestNode.keyOfOtherCluster(identity);
       String list = n1.ctl("backup", "now", "--wait", "60s").mustSucceed();
       assertEquals(4, list.lines().count(), list);
       assertTrue(list.contains(shared.toString()), list);
       String saved = Instant.now().toString();
       all.forEach(node -> assertNoPlaintext(node.vault()));
       String vault = n3.vault().toString();
-      n1.ctl("backup", "verify", vault, "--key", identity.toString()).mustSucceed();
+      n1.ctl("backup", "verify", vault, "--key=" + foreign, signer).mustSucceed();
       cluster.await(
           "the backup node, which has no signing key, has backed up its files",
           () ->
@@ -70,7 +72,10 @@ class BackupIT {
 
       n1.ctl("record", "set", "planted1.example.", "www", "A", "192.0.2.66").mustSucceed();
       n1.ctl("zone", "delete", "planted2.example.", "--yes").mustSucceed();
-      String shown = n1.ctl("backup", "show", "--key", identity.toString()).mustSucceed();
+      var untrusted = n1.ctl("backup", "show", "--key=" + foreign);
+      assertEquals(1, untrusted.code(), untrusted.text());
+      assertTrue(untrusted.text().contains("--signer FINGERPRINT"), untrusted.text());
+      String shown = n1.ctl("backup", "show", "--key=" + foreign, signer).mustSucceed();
       assertTrue(shown.contains("planted2.example."), shown);
       for (int group = 1; group <= 2; group++) {
         String zone = "planted" + group + ".example.";
@@ -81,13 +86,14 @@ class BackupIT {
       }
       String history = n1.ctl("zone", "history", "planted2.example.").mustSucceed();
       assertTrue(history.contains("deleted") && history.lines().count() >= 5, history);
-      var copy = List.of("--zone", "planted1.example.", "--as", "copy.test", "--until", saved);
-      n1.ctl(restoreArguments(identity, copy)).mustSucceed();
+      var copy =
+          List.of("--zone", "planted1.example.", "--as", "copy.test", "--until", saved, signer);
+      n1.ctl(restoreArguments(foreign, copy)).mustSucceed();
       cluster.await(
           "the copy of the zone is served", () -> n1.answers("www.copy.test.", "192.0.2.1"));
       n1.ctl("backup", "now", "--wait", "60s").mustSucceed();
       n1.ctl("record", "set", "planted1.example.", "new", "A", "192.0.2.7").mustSucceed();
-      String drill = n1.ctl("backup", "drill", "--key", identity.toString()).mustSucceed();
+      String drill = n1.ctl("backup", "drill", "--key=" + foreign, signer).mustSucceed();
       assertTrue(drill.contains("good"), drill);
       assertTrue(n1.ctl("backup", "list").mustSucceed().contains("last drill: "));
       assertFailedDrillsAreReported(n1, identity, shared);
@@ -97,12 +103,12 @@ class BackupIT {
       n3.stop();
       var risen = cluster.add("risen");
       var files = directory.resolve("files");
-      risen.restoreFiles(shared, identity, "n3", files).mustSucceed();
+      risen.restore("" + shared, foreign, "--files=" + files, "--node=n3", signer).mustSucceed();
       assertEquals(
           Files.readString(n3.configuration()),
           Files.readString(files.resolve(n3.configuration().toString().substring(1))));
       assertNotEquals(0, risen.restore("" + directory, identity).code()); // not a vault
-      String told = risen.restore(store.vaultUrl(directory), identity).mustSucceed();
+      String told = risen.restore(store.vaultUrl(directory), foreign, signer).mustSucceed();
       assertTrue(told.contains("restoring 4 zones"), told);
       risen.start();
       for (int group = 0; group <= 2; group++) {
@@ -140,7 +146,7 @@ class BackupIT {
       var swarms = which.lines().filter(line -> line.contains("last saved")).toList();
       assertEquals(2, swarms.size(), which);
       String later = swarms.getLast().strip().split(" ", -1)[0];
-      third.restore("" + shared, identity, "--swarm", later).mustSucceed();
+      third.restore("" + shared, foreign, "--swarm", later, signer).mustSucceed();
       third.start();
       cluster.await(
           "the most recent cluster is restored",

@@ -12,6 +12,7 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -66,7 +67,9 @@ class GroupRecoveryIT {
       n1.ctl("record", "set", overlay, "own", "A", "10.0.0.1").mustSucceed();
       var key = n1.data().resolveSibling("alice");
       n1.ctl("backup", "keygen", key.toString()).mustSucceed();
-      n1.ctl("backup", "recipients", "add", "alice", key + ".pub").mustSucceed();
+      var added = n1.ctl("backup", "recipients", "add", "alice", key + ".pub").mustSucceed();
+      var signer = "--signer=" + added.substring(added.lastIndexOf(' ')).strip();
+      var foreign = TestNode.keyOfOtherCluster(Path.of(key + ".key"));
       n1.ctl("backup", "now").mustSucceed();
 
       var survivor = cluster.named(SURVIVOR);
@@ -91,7 +94,8 @@ class GroupRecoveryIT {
               "swarmdns_swarm_group_leaderless{group=\"2\",port=\"7534\",voters=\"n1,n2\"} 1.0"),
           metrics.toString());
       survivor
-          .ctl("group", "recover", "" + ABSENT, "--from-backup", "--key", key + ".key", "--yes")
+          .ctl(
+              "group", "recover", "" + ABSENT, "--from-backup", "--key=" + foreign, signer, "--yes")
           .mustSucceed();
       for (int group = 0; group <= GROUPS; group++) {
         var zone = zone(group);
