@@ -14,12 +14,8 @@ import java.util.Optional;
 
 /// Reads the cluster ID in restore points, journal segments and epoch keys. The ID is only a claim,
 /// because the signatures of an unknown cluster cannot be verified.
-@Internal
-public final class ClusterClaims {
+final class ClusterClaims {
   static final int ID_BYTES = 16;
-
-  /// Every signed object has the cluster ID within this many bytes of its start.
-  private static final int HEADER_BYTES = 64;
 
   private ClusterClaims() {}
 
@@ -41,33 +37,11 @@ public final class ClusterClaims {
     }
   }
 
-  /// Returns whether an object belongs to another cluster than the signer's. The result is false
-  /// for a malformed object, and for an object of this signer in which the cluster ID is damaged.
-  public static boolean isForeign(ObjectName name, byte[] bytes, SignerKeys signer) {
-    if (name.hash().isPresent() || indexOf(signer.getSwarm(), bytes) >= 0) {
-      return false;
-    }
-    var claimed = of(name, bytes);
-    if (claimed.isEmpty()) {
-      return false;
-    }
-    int index = indexOf(claimed.get(), bytes);
-    if (index < 0) {
-      return false;
-    }
-    // If only the ID is damaged, the signatures are valid again with the signer's ID.
-    byte[] corrected = bytes.clone();
-    signer.getSwarm().copyTo(corrected, index);
-    return !new ObjectChecks(signer).isGood(name, corrected);
-  }
-
-  private static int indexOf(ByteString cluster, byte[] bytes) {
-    byte[] id = cluster.toByteArray();
-    for (int i = 0; i + id.length <= Math.min(bytes.length, HEADER_BYTES); i++) {
-      if (Arrays.equals(bytes, i, i + id.length, id, 0, id.length)) {
-        return i;
-      }
-    }
-    return -1;
+  /// Returns whether a restore may skip an object as another cluster's. This is stricter than
+  /// [StoredContents#isForeign], because damage in a malformed object may include the cluster ID.
+  static boolean isForeign(ObjectName name, byte[] bytes, SignerKeys signer) {
+    return name.hash().isEmpty()
+        && StoredContents.isForeign(name, bytes, signer)
+        && of(name, bytes).isPresent();
   }
 }
