@@ -8,8 +8,6 @@ import io.swarmdns.proto.EpochKey;
 import io.swarmdns.proto.JournalSegment;
 import io.swarmdns.proto.SignedPoint;
 import io.swarmdns.proto.SignerKeys;
-import io.swarmdns.system.Internal;
-import java.util.Arrays;
 import java.util.Optional;
 
 /// Reads the cluster ID in restore points, journal segments and epoch keys. The ID is only a claim,

@@ -101,9 +101,10 @@ public sealed interface VaultPlace {
     @Internal
     @Override
     public DirectoryVault find() throws IOException {
-      for (String within : WITHIN) {
-        Path below = path.resolve(within);
-        for (String content : List.of(ObjectName.POINTS, ObjectName.KEYS, "swarms")) {
+      // The keys come last, because a directory that is no vault can also have that name.
+      for (String content : List.of(ObjectName.POINTS, "swarms", ObjectName.KEYS)) {
+        for (String within : WITHIN) {
+          Path below = path.resolve(within);
           if (isDirectoryBelow(below.resolve(content))) {
             return new DirectoryVault(below);
           }

@@ -131,6 +131,7 @@ class SavedSwarmTest {
     var disk = Files.createTempDirectory("disk");
     var data = Files.createDirectories(disk.resolve("var/lib/swarmdns"));
     Files.move(directory, data.resolve("backup"));
+    Files.createDirectory(data.resolve("keys")); // does not make the data directory a vault
     try {
       for (String named : List.of("", "var/lib/swarmdns", "var/lib/swarmdns/backup")) {
         var place = VaultPlace.parse(disk.resolve(named).toString());
