@@ -44,7 +44,9 @@ public final class BackupBench extends ClusterBenchCommand {
     /// Time and size of backup and restore, compared with restic and rsync.
     FILES,
     /// Query latency while backups are running.
-    QUERIES
+    QUERIES,
+    /// Requests and downloads for the verification of a bucket.
+    VERIFICATION
   }
 
   @Option(
@@ -81,6 +83,9 @@ public final class BackupBench extends ClusterBenchCommand {
       if (parts.contains(Part.QUERIES)) {
         measureQueries(node, PlacedZones.writeQueries(zones.origins(), home.resolve("queries")));
       }
+      if (parts.contains(Part.VERIFICATION)) {
+        VerificationCost.measure(node, zones, home);
+      }
     }
     return 0;
   }
@@ -107,8 +112,7 @@ public final class BackupBench extends ClusterBenchCommand {
   /// Edits the given zones and waits until the backup journal contains all edits.
   ///
   /// @return the time from the last edit until the journal is complete, and the journal's growth
-  private static FileBackupBaseline.Cost journal(
-      BenchNode node, HostedZones zones, List<Integer> edited)
+  static FileBackupBaseline.Cost journal(BenchNode node, HostedZones zones, List<Integer> edited)
       throws IOException, StatusException, InterruptedException {
     Path journal = node.home().vault().resolve("journal");
     long before = FileBackupBaseline.bytes(journal);

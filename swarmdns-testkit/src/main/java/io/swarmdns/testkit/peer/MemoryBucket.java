@@ -18,6 +18,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
 
 /// A minimal S3 store with Object Lock, which a test can inspect and break. Thread-safe.
@@ -33,6 +34,11 @@ public final class MemoryBucket implements AutoCloseable {
   public final Map<String, byte[]> objects = new ConcurrentSkipListMap<>();
   public final Map<String, Instant> locks = new ConcurrentHashMap<>();
   public final Queue<String> downloads = new ConcurrentLinkedQueue<>();
+  public final LongAdder requests = new LongAdder();
+
+  /// The size of all response bodies.
+  public final LongAdder sentBytes = new LongAdder();
+
   public volatile Mode mode = Mode.WORKING;
 
   /// The status of the response to GetObjectRetention.
@@ -59,6 +65,7 @@ public final class MemoryBucket implements AutoCloseable {
     if (mode == Mode.HANGING) {
       return;
     }
+    requests.increment();
     try (exchange) {
       var name = exchange.getRequestURI().getPath().replaceFirst("/b/?", "");
       var query = Objects.requireNonNullElse(exchange.getRequestURI().getQuery(), "");
@@ -73,6 +80,7 @@ public final class MemoryBucket implements AutoCloseable {
         exchange.sendResponseHeaders(404, -1);
       } else if (exchange.getRequestMethod().equals("GET")) {
         downloads.add(name);
+        sentBytes.add(object.length);
         exchange.sendResponseHeaders(200, object.length);
         exchange.getResponseBody().write(object);
       } else {
@@ -113,8 +121,9 @@ public final class MemoryBucket implements AutoCloseable {
         .collect(Collectors.joining("", "<ListBucketResult>", "</ListBucketResult>"));
   }
 
-  private static void send(HttpExchange exchange, int status, String text) throws IOException {
+  private void send(HttpExchange exchange, int status, String text) throws IOException {
     byte[] body = text.getBytes(StandardCharsets.UTF_8);
+    sentBytes.add(body.length);
     exchange.sendResponseHeaders(status, body.length);
     exchange.getResponseBody().write(body);
   }

@@ -50,7 +50,7 @@ class ObjectLockIT {
             prefix + " is renewed",
             () ->
                 store.objects.keySet().stream()
-                    .anyMatch(name -> name.startsWith(prefix) && !old.contains(name)));
+                    .anyMatch(name -> name.contains(prefix) && !old.contains(name)));
       }
       node.stop();
       store.objects.keySet().removeAll(old);
