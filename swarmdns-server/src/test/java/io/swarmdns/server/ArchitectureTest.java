@@ -187,8 +187,7 @@ class ArchitectureTest {
     return owner.isEquivalentTo(File.class)
         && access
             .getName()
-            .matches(
-                "exists|is(Directory|File|Hidden)|can\\w+|length|lastModified|list(Files)?|get\\w+Space");
+            .matches("exists|is(Directory|File|Hidden)|can\\w+|length|lastModified|list(Files)?");
   }
 
   /// The released API of quantumbackup takes the time as a plain number.

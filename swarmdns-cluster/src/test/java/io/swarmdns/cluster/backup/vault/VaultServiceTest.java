@@ -94,6 +94,19 @@ class VaultServiceTest {
   }
 
   @Test
+  void anObjectIsNotReportedAsMissingIfItsStatusCannotBeRead() throws IOException {
+    var point = TestBackups.save(local, TestBackups.SIGNER, 0, NOW);
+    uploadAll();
+    var file = other.vault.directory().resolve(point.text());
+    Files.delete(file);
+    Files.createSymbolicLink(file, file); // The loop makes stat(2) fail, also for root.
+
+    var failure = assertThrows(IOException.class, () -> other.remote.has(point));
+
+    assertTrue(String.valueOf(failure.getMessage()).contains("cannot check"), failure.toString());
+  }
+
+  @Test
   void aLargeObjectIsSentInChunks() throws IOException {
     byte[] large = new byte[3 * VaultObjectSender.CHUNK_BYTES];
     new Random(1).nextBytes(large);
