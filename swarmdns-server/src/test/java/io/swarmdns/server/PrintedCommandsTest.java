@@ -130,7 +130,7 @@ class PrintedCommandsTest {
   /// Returns the words of the command at the start of a clause.
   private static List<String> words(String clause) {
     var words = new ArrayList<String>();
-    for (var word : clause.strip().split(" ")) {
+    for (var word : clause.strip().split(" ", -1)) {
       if (PROSE.matcher(word).matches()) {
         break;
       }
