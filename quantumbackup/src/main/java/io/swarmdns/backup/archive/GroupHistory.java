@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /// The history of a placement group that a restore follows (docs/formats/backup.md). Restores of
@@ -106,6 +107,32 @@ public record GroupHistory(
               newer));
     }
     return histories;
+  }
+
+  /// Returns the placement groups that have only damaged or unreadable restore points, at least one
+  /// of them from before a time.
+  ///
+  /// @param intact the groups that have a history
+  public static Set<Integer> damagedGroups(
+      Vault vault, SignerKeys signer, Set<Integer> intact, long untilMillis) throws IOException {
+    var groups = new TreeSet<Integer>();
+    for (var name : vault.list(ObjectName.POINTS)) {
+      if (!name.isOfFiles() && !intact.contains(Integer.valueOf(name.owner()))) {
+        groups.add(Integer.valueOf(name.owner()));
+      }
+    }
+    var damaged = new TreeSet<Integer>();
+    for (int group : groups) {
+      var unusable = new TreeMap<ObjectName, String>();
+      // A point that is readable only at this second attempt is missing from the restore too.
+      var points = Points.signedBy(signer, vault, ObjectName.points(group), unusable);
+      var names = new TreeSet<>(unusable.keySet());
+      points.forEach(point -> names.add(Points.name(point)));
+      if (!names.isEmpty() && PointDates.NONE.calendarMillis(names.first()) <= untilMillis) {
+        damaged.add(group);
+      }
+    }
+    return damaged;
   }
 
   /// Returns the branches of a placement group, starting with the preferred one.

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Combines the histories of the placement groups for a restore or drill. A reverted machine can
@@ -22,6 +23,7 @@ public final class ClusterHistory {
   private static final long CLOCK_TOLERANCE_MILLIS = 5_000;
 
   private final List<GroupHistory> histories;
+  private final Set<Integer> intactGroups;
   private final List<String> warnings = new ArrayList<>();
 
   /// Restores one group.
@@ -35,10 +37,10 @@ public final class ClusterHistory {
   /// omitted.
   public ClusterHistory(GroupBackupReader.Source source, List<String> branches, long untilMillis)
       throws IOException {
-    histories =
-        new ArrayList<>(
-            GroupHistory.select(source.vault(), source.signer(), branches, source.problems())
-                .values());
+    var selected =
+        GroupHistory.select(source.vault(), source.signer(), branches, source.problems());
+    histories = new ArrayList<>(selected.values());
+    intactGroups = Set.copyOf(selected.keySet());
     var oldest =
         histories.stream()
             .flatMap(history -> history.points().stream())
@@ -71,6 +73,11 @@ public final class ClusterHistory {
       var _ = restorer.restore(history);
     }
     histories.forEach(history -> warnings.addAll(history.warnings()));
+  }
+
+  /// Returns the groups that have an intact restore point, even if [#restore] omits them.
+  Set<Integer> intactGroups() {
+    return intactGroups;
   }
 
   /// Describes the branches and groups that [#restore] has omitted.

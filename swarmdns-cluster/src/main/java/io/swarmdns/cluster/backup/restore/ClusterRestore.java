@@ -119,6 +119,11 @@ public final class ClusterRestore implements LogSnapshot {
     var restoration = new ClusterRestore(from, histories, nowMillis);
     try {
       histories.restore(history -> restoration.open(history, untilMillis));
+      if (from.onlyZone().isEmpty()) {
+        restoration.damaged.addAll(
+            GroupHistory.damagedGroups(
+                from.vault(), from.signer(), histories.intactGroups(), untilMillis));
+      }
       if (!branches.isEmpty()) {
         restoration.collectPreferredSerials();
       }

@@ -19,6 +19,7 @@ import io.swarmdns.backup.keys.Recipient;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.VaultPlace;
+import io.swarmdns.cluster.backup.TestBackups;
 import io.swarmdns.cluster.backup.journal.JournalledGroup;
 import io.swarmdns.proto.SavedGroup;
 import io.swarmdns.proto.Succession;
@@ -56,7 +57,7 @@ class ClusterSelectionTest {
   private final BackupIdentity alice = BackupIdentity.create(signer(1).keys(), random);
   private final BackupIdentity bob = BackupIdentity.create(signer(1).keys(), random);
 
-  private enum Layout {
+  enum Layout {
     PARTS,
     FORMER_AT_TOP,
     BOTH_AT_TOP
@@ -161,7 +162,7 @@ class ClusterSelectionTest {
     }
   }
 
-  private enum Damage {
+  enum Damage {
     EMPTIED,
     TRUNCATED,
     FLIPPED_ID,
@@ -344,6 +345,14 @@ class ClusterSelectionTest {
     assertEquals(2, restore(alice, ""));
     Files.delete(segment);
     assertStops(alice, "", "missing");
+  }
+
+  @Test
+  void aDamagedGroupThatTheSettingsDoNotListYetIsMissing() throws IOException {
+    var own = new Cluster(1).encryptFor(alice).backUp().change(1);
+    var point = TestBackups.save(own.vault, own.signer, 1, 2000);
+    Damage.TRUNCATED.apply(own.file(point));
+    assertStops(alice, "", "group 1: all");
   }
 
   @Test
