@@ -11,7 +11,6 @@ import io.swarmdns.backup.vault.VaultPlace;
 import io.swarmdns.bench.cluster.BenchBackupRecipient;
 import io.swarmdns.bench.cluster.BenchNode;
 import io.swarmdns.bench.cluster.HostedZones;
-import io.swarmdns.proto.BackupsRequest;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.testkit.peer.MemoryBucket;
 import java.io.IOException;
@@ -52,7 +51,7 @@ final class VerificationCost {
         var _ = BenchBackupRecipient.saveNow(node);
       }
     }
-    var signer = node.admin().stub().getBackups(BackupsRequest.getDefaultInstance()).getSigner();
+    var signer = BenchBackupRecipient.backups(node).getSigner();
     try (var store = new MemoryBucket()) {
       var bucket = VaultPlace.parse(store.url(home)).open();
       new VerificationCost(store).print(bucket, new DirectoryVault(node.home().vault()), signer);

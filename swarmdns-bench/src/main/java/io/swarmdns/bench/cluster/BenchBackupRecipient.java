@@ -100,7 +100,7 @@ public record BenchBackupRecipient(Path key) {
         .orElse(0);
   }
 
-  private static BackupsReply backups(BenchNode node) throws IOException {
+  public static BackupsReply backups(BenchNode node) throws IOException {
     try {
       return node.admin().stub().getBackups(BackupsRequest.getDefaultInstance());
     } catch (StatusException e) {
