@@ -115,9 +115,16 @@ public final class MemoryBucket implements AutoCloseable {
     var prefix = query.replaceFirst(".*prefix=?([^&]*).*", "$1");
     return objects.entrySet().stream()
         .filter(object -> object.getKey().startsWith(prefix))
-        .map(object ->
-            "<Contents><Key>%s</Key><Size>%d</Size></Contents>"
-                .formatted(object.getKey(), object.getValue().length))
+        .map(object -> {
+          int slash =
+              query.contains("delimiter=") ? object.getKey().indexOf('/', prefix.length()) : -1;
+          return slash < 0
+              ? "<Contents><Key>%s</Key><Size>%d</Size></Contents>"
+                  .formatted(object.getKey(), object.getValue().length)
+              : "<CommonPrefixes><Prefix>%s</Prefix></CommonPrefixes>"
+                  .formatted(object.getKey().substring(0, slash + 1));
+        })
+        .distinct()
         .collect(Collectors.joining("", "<ListBucketResult>", "</ListBucketResult>"));
   }
 
