@@ -19,7 +19,7 @@ final class VaultOutput {
         .withJson("lastRead", vault -> Cells.time(vault.getState().getReadMillis()))
         .with("LAST DRILL", "drill", vault -> drill(lastDrill, vault.getName()))
         .withJson("lostBackups", vault -> vault.getState().getLostCount())
-        .with("STATE", "state", VaultOutput::state);
+        .with("STATE", "state", vault -> state(vault, lastDrill));
   }
 
   private static Object lastRead(VaultInfo vault) {
@@ -36,7 +36,7 @@ final class VaultOutput {
     return null;
   }
 
-  private static String state(VaultInfo vault) {
+  private static String state(VaultInfo vault, BackupDrill lastDrill) {
     var state = vault.getState();
     if (state.getLostCount() > 0) {
       return "cannot restore "
@@ -46,6 +46,9 @@ final class VaultOutput {
     }
     if (!vault.getProblem().isEmpty()) {
       return vault.getProblem();
+    }
+    if ("failed".equals(drill(lastDrill, vault.getName()))) {
+      return "failed the last drill";
     }
     return vault.hasState() ? "good" : "not verified";
   }

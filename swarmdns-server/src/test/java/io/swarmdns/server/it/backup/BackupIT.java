@@ -173,6 +173,7 @@ class BackupIT {
         "drill-failed", "cannot restore from " + shared + " alone: the directory does not exist");
     owner.run("backup list", "LAST READ IN FULL", "alone: the directory does not exist");
     owner.run("backup list -o json", "'drill':'failed'", "'drill':'good'");
+    assertFalse(owner.run("backup list").matches("(?s).* failed +good.*"));
     owner.run("backup report -o json", "{'vault':'" + shared + "'");
 
     Files.move(unmounted, shared);
