@@ -14,6 +14,8 @@ import io.swarmdns.server.it.Pebble;
 import io.swarmdns.server.it.TestCluster;
 import io.swarmdns.server.it.TestNode;
 import io.swarmdns.server.it.ValidatingClient;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -198,7 +200,8 @@ class KeyRepairIT {
     }
   }
 
-  private Operator withBackups(TestNode node) {
+  private Operator withBackups(TestNode node) throws IOException {
+    Files.createDirectories(node.sharedVault());
     var owner = new Operator(node, home);
     owner.run("backup keygen " + home.resolve("alice"));
     owner.run("backup recipients add alice " + home.resolve("alice.pub"));

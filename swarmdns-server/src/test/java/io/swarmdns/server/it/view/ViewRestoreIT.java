@@ -8,6 +8,7 @@ import io.swarmdns.server.it.TestCluster;
 import io.swarmdns.server.it.TestNode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -92,6 +93,7 @@ class ViewRestoreIT {
   void zonesKeepTheirViewAndTheirPrivacy() throws Exception {
     try (var cluster = new TestCluster().inProcessExcept("n1")) {
       node = cluster.found("n1");
+      Files.createDirectories(node.sharedVault());
       createZones();
       var whilePublic = backUp();
       run("zone set corp.test --private");
