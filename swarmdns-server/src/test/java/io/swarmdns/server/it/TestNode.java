@@ -81,7 +81,7 @@ public final class TestNode implements AutoCloseable {
         listen: {addresses: ["%2$s:%3$d"], event-loops: 1}
         metrics: {address: "%2$s:%4$d"}
         swarm: {address: %2$s, port: %5$d, region: %6$s}
-        backup: {vaults: ["%7$s"]}
+        backup: {vaults: [%7$s]}
         transfers: {source-addresses: [%2$s]}
         alias: {resolvers: ["%2$s:%8$d"]}
         """
@@ -92,7 +92,7 @@ public final class TestNode implements AutoCloseable {
                 STATUS_PORT,
                 CLUSTER_PORT,
                 region,
-                String.join("\", \"", vaults),
+                String.join(", ", vaults.stream().map(vault -> "\"" + vault + "\"").toList()),
                 RESOLVER_PORT));
   }
 

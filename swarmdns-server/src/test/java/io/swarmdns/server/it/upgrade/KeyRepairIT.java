@@ -131,7 +131,7 @@ class KeyRepairIT {
 
   @Test
   void aWrongSignerIsCorrectedAndItsBackupsNeedItsFingerprint() throws Exception {
-    try (var cluster = new TestCluster().inProcess()) {
+    try (var cluster = new TestCluster(_ -> "default", List.of()).inProcess()) {
       var n1 = cluster.found("n1");
       var owner = withBackups(n1);
       owner.run("issuer replace --root-key " + n1.rootKey());
@@ -179,7 +179,7 @@ class KeyRepairIT {
 
   @Test
   void aBackupKeyIsUpdatedIfTheFirstSignerIsLost() throws Exception {
-    try (var cluster = new TestCluster().inProcess()) {
+    try (var cluster = new TestCluster(_ -> "default", List.of()).inProcess()) {
       var node = cluster.found("n1");
       var owner = withBackups(node);
       owner.run("issuer replace --root-key " + node.rootKey());

@@ -91,7 +91,7 @@ class ViewRestoreIT {
 
   @Test
   void zonesKeepTheirViewAndTheirPrivacy() throws Exception {
-    try (var cluster = new TestCluster().inProcessExcept("n1")) {
+    try (var cluster = new TestCluster(_ -> "default", List.of()).inProcessExcept("n1")) {
       node = cluster.found("n1");
       Files.createDirectories(node.sharedVault());
       createZones();
