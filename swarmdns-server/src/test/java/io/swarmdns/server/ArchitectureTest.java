@@ -15,6 +15,7 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.swarmdns.backup.vault.Retention;
+import io.swarmdns.backup.vault.RetentionPolicy;
 import io.swarmdns.cluster.clock.ClockMonitor;
 import io.swarmdns.system.NodeClock;
 import io.swarmdns.system.TrustedTime;
@@ -201,10 +202,12 @@ class ArchitectureTest {
         .should()
         .accessTargetWhere(
             DescribedPredicate.<JavaAccess<?>>describe(
-                "the target is Retention.look",
+                "the target is Retention.look or a new RetentionPolicy",
                 access ->
-                    access.getTargetOwner().isEquivalentTo(Retention.class)
-                        && access.getName().equals("look")))
+                    (access.getTargetOwner().isEquivalentTo(Retention.class)
+                            && access.getName().equals("look"))
+                        || (access.getTargetOwner().isEquivalentTo(RetentionPolicy.class)
+                            && access.getName().equals("<init>"))))
         .check(WITH_COMMAND_LINE);
   }
 

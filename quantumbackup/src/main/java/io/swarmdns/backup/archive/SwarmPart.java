@@ -16,9 +16,10 @@ import java.util.List;
 
 /// Locates a cluster's backups within a vault that can be shared by several clusters.
 ///
-/// The first cluster uses the top level of the vault. Every later cluster, including one that was
-/// restored from the vault, uses its own sub-vault (a part). Without this separation, one cluster
-/// would delete objects that another needs, and mistake another's journal for its own.
+/// The rule of this class gives the top level to the first cluster, and a sub-vault (a part) to
+/// every later one. It suits a node's own disk. In an external vault, two clusters could take the
+/// top level at the same time, so nodes use the rule there only until all of them have feature
+/// level 13.
 public final class SwarmPart {
 
   private SwarmPart() {}
