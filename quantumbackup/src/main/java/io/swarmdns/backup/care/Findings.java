@@ -128,7 +128,7 @@ final class Findings implements Inventory {
 
   @Override
   public boolean hasUnknownSegments() {
-    return defective().stream().anyMatch(name -> name.span().isPresent() && !isOwned(name));
+    return defective().stream().anyMatch(name -> name.span().isPresent());
   }
 
   @Override

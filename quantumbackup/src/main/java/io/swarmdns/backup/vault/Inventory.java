@@ -30,7 +30,7 @@ public interface Inventory extends BranchFinder.SegmentReader {
   /// Returns whether some restore points are damaged or unreadable. They could need any object.
   boolean hasUnknownPoints();
 
-  /// Returns whether some journal segments are unreadable. They could need any key.
+  /// Returns whether some journal segments are damaged or unreadable. They could need any key.
   boolean hasUnknownSegments();
 
   /// Returns whether another cluster writes to the same place.

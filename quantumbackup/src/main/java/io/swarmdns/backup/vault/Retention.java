@@ -69,6 +69,30 @@ public final class Retention {
         objectsOfExpired.addAll(point.objects());
       }
     }
+    long longestSeconds = policy.keeping().longest().toSeconds();
+    long limitSeconds = Math.min(policy.ages().nowSeconds() - longestSeconds, lockedSinceSeconds);
+    expireDamaged(
+        points.stream()
+            .filter(point ->
+                inventory.isComplete(point) && policy.createdSeconds(point) <= limitSeconds)
+            .toList());
+  }
+
+  /// The date of a damaged restore point is unknown, but the point has expired if a later backup is
+  /// older than every retention period.
+  ///
+  /// @param old the complete backups of that age
+  private void expireDamaged(List<RestorePoint> old) {
+    var damaged = new HashSet<>(inventory.owned(ObjectName.POINTS));
+    inventory.points().forEach(point -> damaged.remove(point.name()));
+    for (var name : damaged) {
+      if (old.stream()
+          .map(RestorePoint::name)
+          .anyMatch(
+              later -> later.owner().equals(name.owner()) && later.sequence() > name.sequence())) {
+        expired.add(name);
+      }
+    }
   }
 
   /// Returns the restore points that the retention policy keeps.

@@ -215,6 +215,36 @@ class VaultVerifierTest {
   }
 
   @Test
+  void aDamagedPointExpiresOnceALaterCompleteBackupHasOutlivedTheRetention() throws Exception {
+    Files.write(file(OLDER), new byte[0]);
+    Files.write(file(EXPIRED), new byte[0]);
+    assertEquals(List.of(OLDER, EXPIRED), lost(Step.PRUNE));
+
+    vault.replace(OLDER, copy.read(OLDER, ObjectName.POINT_BYTES_MAX));
+    var pack = objectsOf(OLDER).getLast();
+    vault.delete(pack);
+    assertEquals(List.of(OLDER, EXPIRED), lost(Step.PRUNE));
+
+    vault.put(pack, copy.read(pack, ObjectName.POINT_BYTES_MAX));
+    assertEquals(List.of(), lost(Step.PRUNE));
+    assertEquals(List.of(OLDER, NEWEST), vault.list(ObjectName.POINTS));
+  }
+
+  @Test
+  void theKeyOfADamagedSegmentIsKeptForItsRepair() throws Exception {
+    var epoch = Epoch.begin(vault, SIGNER, List.of(ALICE), RANDOM);
+    var entry = JournalEntry.newBuilder().setIndex(17).build();
+    Journal.add(vault, epoch, new Journal.Range(0, 1, 16, 17), List.of(entry), SIGNER, RANDOM);
+    var key = ObjectName.ofKey(epoch.id());
+    Files.setLastModifiedTime(file(key), FileTime.from(Instant.ofEpochSecond(NOW - 3 * DAY)));
+    Files.write(file(segment(16)), new byte[0]);
+
+    assertEquals(List.of(EXPIRED), run(Map.of(), Step.PRUNE).pruning().expired());
+
+    assertTrue(vault.has(key));
+  }
+
+  @Test
   void theObjectsOfAnotherClusterAreNeitherChangedNorReported() throws Exception {
     var foreignPoint = ObjectName.ofPoint(0, NOW - 9 * DAY);
     save(OTHER, foreignPoint, 1, ByteString.EMPTY);
