@@ -137,6 +137,8 @@ public final class BackupHistoryReader {
     if (holders.isEmpty()) {
       throw new IOException("no vault has a complete copy of the backup and of its journal");
     }
+    // Damage that no verification has found yet can leave a point without valid object names.
+    var _ = new StoredContents().point(signed);
     var point = BackupPoint.parseFrom(SignedPoint.parseFrom(signed).getPoint());
     var recipients = new TreeSet<String>();
     for (var key : point.getKeysCount() > 0 ? point.getKeysList() : keys(point.getEpoch())) {

@@ -419,6 +419,17 @@ class VaultMaintenanceTest {
   }
 
   @Test
+  void theHistoryListsAnEmptiedRestorePointAsDamagedBeforeAnyVerification() throws IOException {
+    Files.write(vault.directory().resolve(EXPIRED.text()), new byte[0]);
+
+    var vaults = new ReachableVaults(vault, () -> Map.of("n1", vault), (_, _) -> true);
+    var history = new BackupHistoryReader(settings(), vaults).history();
+
+    assertEquals(RETAINED.size(), history.getBackupsCount());
+    assertEquals(EXPIRED.text(), history.getDamaged(0).getName());
+  }
+
+  @Test
   void aNewLeaderContinuesTheScheduleAndThePlaceOfAnExternalVault() throws IOException {
     addExternal("shared");
     pollAfter(INITIAL_DELAY);
