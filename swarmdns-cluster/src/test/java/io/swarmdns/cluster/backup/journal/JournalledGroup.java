@@ -65,7 +65,7 @@ public final class JournalledGroup implements AutoCloseable {
 
   private final ZoneStore store = new ZoneStore(hasher, ZoneValidator.NONE);
   private final GroupState state = new GroupState(store, new ProposedVersions(store));
-  private final SecureRandom random = new SecureRandom();
+  private final SecureRandom random;
   private final List<CommittedEntries.Entry> entries = new ArrayList<>();
 
   /// The number of the last restore point.
@@ -86,7 +86,13 @@ public final class JournalledGroup implements AutoCloseable {
   private @Nullable AuditReader auditLog;
 
   public JournalledGroup(int number) {
+    this(number, new SecureRandom());
+  }
+
+  /// @param random determines the content and the names of the sealed objects
+  public JournalledGroup(int number, SecureRandom random) {
     this.number = number;
+    this.random = random;
     state.clear();
   }
 
@@ -220,6 +226,21 @@ public final class JournalledGroup implements AutoCloseable {
 
   /// Saves the current state as a restore point.
   public void savePoint(DirectoryVault vault, Epoch epoch, PointSigner signer) throws IOException {
+    var _ = savePoint(vault, epoch, signer, ByteString.EMPTY, PointDates.NONE, List.of(number));
+  }
+
+  /// Saves the current state as a restore point, and returns its hash.
+  ///
+  /// @param previous the hash of the preceding restore point
+  /// @param groups all placement groups of the cluster
+  public ByteString savePoint(
+      DirectoryVault vault,
+      Epoch epoch,
+      PointSigner signer,
+      ByteString previous,
+      PointDates dates,
+      List<Integer> groups)
+      throws IOException {
     var bytes = new ByteArrayOutputStream();
     try (var snapshot = state.snapshot().orElseThrow()) {
       snapshot.writeTo(bytes);
@@ -244,9 +265,8 @@ public final class JournalledGroup implements AutoCloseable {
       }
       var point =
           new Points.State(
-              number, ++sequence, ByteString.EMPTY, last(), term, header.getTimeMillis());
-      Points.add(
-          vault, epoch, point, header.getLineage(), PointDates.NONE, archive.finish(), signer);
+              number, ++sequence, previous, last(), term, header.getTimeMillis(), groups);
+      return Points.add(vault, epoch, point, header.getLineage(), dates, archive.finish(), signer);
     }
   }
 
