@@ -18,8 +18,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Provides the key with which this node encrypts backups. A new key is generated every hour and
-/// whenever the recipients, the signer or the lock periods change. The unencrypted key exists only
-/// in memory. Thread-safe.
+/// whenever the recipients, the signer or the lock periods change. A requested backup also gets a
+/// new key, because that request is the remedy for a damaged key object. The unencrypted key exists
+/// only in memory. Thread-safe.
 public final class EpochKeyRotation {
   private static final Duration AGE_MAX = Duration.ofHours(1);
 
@@ -34,6 +35,7 @@ public final class EpochKeyRotation {
       SignerKeys signer,
       List<Setting> recipients,
       List<Duration> locks,
+      int requests,
       Instant created) {}
 
   /// @param vault stores the keys, wrapped for each recipient
@@ -65,13 +67,14 @@ public final class EpochKeyRotation {
         && last.signer.equals(keys)
         && last.recipients.equals(recipients)
         && last.locks.equals(locks)
+        && last.requests == settings.backupsRequested()
         && Duration.between(last.created, now).abs().compareTo(AGE_MAX) < 0) {
       return last.epoch;
     }
     var epoch =
         Epoch.begin(
             vault, signer, recipients(settings), settings.backups().backupSuccessions(), random);
-    current = new Current(epoch, keys, recipients, locks, now);
+    current = new Current(epoch, keys, recipients, locks, settings.backupsRequested(), now);
     return epoch;
   }
 }
