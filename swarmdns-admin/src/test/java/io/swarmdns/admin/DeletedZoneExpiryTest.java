@@ -35,6 +35,10 @@ class DeletedZoneExpiryTest {
           "outdated",
           "key {kind: VAULT_STATE name: 'n1'} vault_state {holder: 'n1' outdated_since_millis: %d}"
               .formatted(NOW - Duration.ofDays(300).toMillis()),
+          "level13",
+          "key {kind: FEATURE_LEVEL} feature_level: 13",
+          "verified",
+          "key {kind: VAULT_STATE name: 'n2'} vault_state {holder: 'n2' read_millis: 1}",
           "failing",
           "key {kind: UNSAVED_GROUP name: '0'} unsaved_group {why: 'disk full'}");
 
@@ -58,6 +62,8 @@ class DeletedZoneExpiryTest {
     "pool,   32,  recipient,               false",
     "keys,   131, recipient saved,         false",
     "keys,   132, recipient saved,         true",
+    "keys,   132, recipient saved level13, false",
+    "keys,   132, saved level13 verified,  true",
     "keys,   331, recipient saved outdated, false",
     "keys,   332, recipient saved outdated, true",
     "keys,   132, recipient saved failing, false"

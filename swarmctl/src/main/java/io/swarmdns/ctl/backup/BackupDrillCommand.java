@@ -1,7 +1,6 @@
 package io.swarmdns.ctl.backup;
 
 import io.swarmdns.backup.archive.EpochKeys;
-import io.swarmdns.backup.archive.Heirs;
 import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.ctl.command.CommandSession;
@@ -69,10 +68,7 @@ final class BackupDrillCommand extends SwarmCommand {
       throws InterruptedException, IOException {
     var query = SavedZoneRequest.newBuilder().setDrill(true).build();
     var vault = new AdminApiVault(session.cluster());
-    var running = AdminApiVault.signer(session.cluster());
-    var trusting =
-        running.isEmpty() ? identity : Heirs.trusting(running.get().getSwarm(), vault, identity);
-    var keys = EpochKeys.of(vault, trusting);
+    var keys = EpochKeys.of(vault, vault.trusting(identity));
     var epochs =
         session
             .cluster()

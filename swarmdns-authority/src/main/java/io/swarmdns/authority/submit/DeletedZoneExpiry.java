@@ -1,6 +1,7 @@
 package io.swarmdns.authority.submit;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.RetentionTime;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.DeletedZone;
@@ -59,6 +60,9 @@ public record DeletedZoneExpiry(RetentionTime time, TrustedTime now) {
     if (!cluster.backups().unsaved().isEmpty()) {
       return List.of(); // The newest backup is kept at any age, and may still have the zones.
     }
+    if (areBackupsUnknown(cluster)) {
+      return List.of();
+    }
     var margin =
         cluster.backups().savedGroups().isEmpty() ? Duration.ofDays(1) : backupsKept.plusDays(1);
     // A backup ages from the creation of its successor, so the period alone is no upper bound.
@@ -78,6 +82,14 @@ public record DeletedZoneExpiry(RetentionTime time, TrustedTime now) {
             ageMillis(setting.getRetainedSinceMillis(), 0)
                 > DeletedZoneStore.RETENTION_MILLIS + keptMillis)
         .toList();
+  }
+
+  /// The retained backups are unknown until the first vault has been verified.
+  private static boolean areBackupsUnknown(Settings cluster) {
+    var states = cluster.backups().vaultStates().values();
+    return cluster.featureLevel() >= FeatureLevel.VAULT_STATES
+        && !cluster.backups().savedGroups().isEmpty()
+        && states.stream().allMatch(state -> state.getReadMillis() == 0);
   }
 
   private static boolean isRetained(Setting setting) {

@@ -42,7 +42,8 @@ class FutureTimesTest {
               List.of(
                   "CachedTtl.until_millis",
                   "PrimaryContact.expiry_millis",
-                  "ApiKey.session_expires_millis"),
+                  "ApiKey.session_expires_millis",
+                  "VaultState.read_millis"),
           "identifies an entry or a request",
               List.of(
                   "HistoryPosition.time_millis",
@@ -64,7 +65,8 @@ class FutureTimesTest {
                   "ClusterTime.started_millis",
                   "Jump.from_millis",
                   "Jump.to_millis",
-                  "Setting.retained_since_millis"));
+                  "Setting.retained_since_millis",
+                  "VaultState.outdated_since_millis"));
 
   @Test
   void everyTimeInTheSettingsHasARule() {

@@ -12,6 +12,7 @@ import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.backup.vault.Lineages;
 import io.swarmdns.cluster.clock.ClockMonitor;
 import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.system.NodeClock;
 import io.swarmdns.system.SharedTimer;
@@ -76,6 +77,10 @@ public final class RetentionJob {
         .subscribeSettings((_, keys) -> {
           if (keys.stream().anyMatch(key -> DeletedZoneExpiry.KINDS.contains(key.getKind()))) {
             hasDeletions.set(true);
+          }
+          // A vault may have deleted the last backup that needed the keys of a deleted zone.
+          if (keys.stream().anyMatch(key -> key.getKind() == SettingKey.Kind.VAULT_STATE)) {
+            isSweepDue.set(true);
           }
         });
     timer

@@ -50,9 +50,8 @@ final class VaultStates {
             !known.contains(loss.point().text()) && !report.expired().contains(loss.point()))) {
       next.setAsked(expected.requests() + 1);
     }
-    policy.ifPresent(
-        current -> next.setOutdatedSinceMillis(outdatedSinceMillis(report, expected, current)));
-    return next;
+    return next.setOutdatedSinceMillis(
+        outdatedSinceMillis(report, expected, policy.orElse(RetentionPolicy.KEEP_ALL)));
   }
 
   /// The newest backup of a group is kept at any age, but has no deleted zone until the group

@@ -85,6 +85,17 @@ class AgingIT {
 
       site.confirmTime();
       site.await(
+          "the deleted zone has expired",
+          () -> !owner.run("zone list --deleted", "recent.test").contains("deleted.test"));
+
+      // The last backup before the jump was current until now, and still needs the keys.
+      owner.run("backup now");
+      assertFalse(Files.readString(node.log()).contains("DNSSEC keys of the deleted zone"));
+      node.stop();
+      site.skipDays(400);
+      site.startAll();
+      site.confirmTime();
+      site.await(
           "the old backups are pruned",
           () -> Collections.disjoint(old, site.points(site.externalVault())));
       site.await(
@@ -92,7 +103,6 @@ class AgingIT {
           () ->
               Files.readString(node.log())
                   .contains("DNSSEC keys of the deleted zone deleted.test"));
-      assertFalse(owner.run("zone list --deleted", "recent.test").contains("deleted.test"));
       site.assertRestores(site.externalVault());
     }
   }
