@@ -45,7 +45,8 @@ final class LossAnalysis {
     var judged = new HashSet<>(newest.keySet());
     judged.addAll(findings.signedPoints().keySet());
     findings.defective().stream().filter(ObjectName::isPoint).forEach(judged::add);
-    points.keySet().stream().filter(isWanted).forEach(judged::add);
+    // An older backup that no vault can supply is a loss only for the vaults that still list it.
+    repair.refused().stream().filter(isWanted).forEach(judged::add);
     for (var point : judged) {
       if (!findings.isUsable(point)) {
         lose(point, defectsOf(point));

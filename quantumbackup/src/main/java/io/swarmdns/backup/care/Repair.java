@@ -209,10 +209,16 @@ final class Repair {
       failures.put(
           name,
           missing + " cannot be stored: " + failures.getOrDefault(missing, "it is unreadable"));
-      refused.add(name);
+      if (references.stream().noneMatch(this::hasNoCopy)) {
+        refused.add(name);
+      }
       return false;
     }
     return store(name, copy.get()) && isComplete;
+  }
+
+  private boolean hasNoCopy(ObjectName name) {
+    return NO_COPY.equals(failures.get(name));
   }
 
   private boolean isIntact(ObjectName name) {

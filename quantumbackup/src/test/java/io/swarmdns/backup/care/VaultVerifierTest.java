@@ -231,6 +231,21 @@ class VaultVerifierTest {
   }
 
   @Test
+  void anOlderBackupThatOnlyAnotherVaultListsIsALossOnlyIfThisVaultRefusesIt() throws Exception {
+    var pack = objectsOf(OLDER).getLast();
+    vault.delete(OLDER);
+    vault.delete(pack);
+    verifier =
+        new VaultVerifier(
+            new DirectoryVault(vault.directory(), new Room(0, 1)), SIGNER.keys(), Pace.NONE);
+    assertEquals(OLDER, run(Map.of("copy", copy)).losses().getFirst().point());
+
+    Files.write(copy.directory().resolve(pack.text()), new byte[0]);
+
+    assertEquals(List.of(), run(Map.of("copy", copy)).losses());
+  }
+
+  @Test
   void theKeyOfADamagedSegmentIsKeptForItsRepair() throws Exception {
     var epoch = Epoch.begin(vault, SIGNER, List.of(ALICE), RANDOM);
     var entry = JournalEntry.newBuilder().setIndex(17).build();

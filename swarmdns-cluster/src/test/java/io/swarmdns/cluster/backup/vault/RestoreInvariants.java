@@ -134,12 +134,11 @@ final class RestoreInvariants {
             objects, backup.point(), millis == Long.MAX_VALUE ? -stateMillis : millis, extent))) {
       return;
     }
+    // Damaged objects could hide another cluster, so the restore may then require --swarm.
+    boolean isAlone = clusters.size() == 1 && vault.intactObjects().size() == objects.size();
     var request =
         new ModelRestore.Request(
-            vault.store,
-            cluster.identityFor(backup),
-            clusters.size() == 1 ? "" : cluster.id(),
-            millis);
+            vault.store, cluster.identityFor(backup), isAlone ? "" : cluster.id(), millis);
     String subject = "%s at %d from %s".formatted(backup.point(), millis, vault);
     try {
       if (backup.point().isOfFiles()) {
