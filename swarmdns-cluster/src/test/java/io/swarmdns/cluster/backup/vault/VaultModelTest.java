@@ -34,7 +34,12 @@ class VaultModelTest {
   }
 
   static LongStream seeds() {
-    return LongStream.rangeClosed(Long.getLong("vault.from", 1), Long.getLong("vault.to", 30));
+    if (Long.getLong("vault.from") != null) {
+      return LongStream.rangeClosed(Long.getLong("vault.from"), Long.getLong("vault.to"));
+    }
+    // Seeds 50 and 64 fail a stat call during pruning. The later ones have found faults.
+    return LongStream.concat(
+        LongStream.rangeClosed(1, 40), LongStream.of(50, 64, 74, 92, 312, 447));
   }
 
   @ParameterizedTest(name = "seed {0}")

@@ -1,6 +1,7 @@
 package io.swarmdns.cluster.backup.vault;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.proto.SignerKeys;
 import java.io.IOException;
@@ -211,6 +212,18 @@ final class VaultSimulation {
     drawFaults();
     log("restore '%s' until %d from %s".formatted(request.cluster(), untilMillis, vault));
     var _ = tryRestore(request, Optional.empty());
+    if (backup.point().isOfFiles()) {
+      tryRestoreFiles(request, cluster.disk.name());
+    }
+  }
+
+  private void tryRestoreFiles(ModelRestore.Request request, String node) {
+    try {
+      long savedMillis = world.faults.during(() -> ModelRestore.runForFiles(request, node));
+      assertTrue(savedMillis <= request.untilMillis());
+    } catch (IOException | UncheckedIOException e) {
+      log("  the restore of the files has failed: " + e);
+    }
   }
 
   /// A restore from an arbitrary vault may fail, but must not return wrong data.
