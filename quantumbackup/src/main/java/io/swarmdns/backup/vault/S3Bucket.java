@@ -8,6 +8,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -46,6 +48,9 @@ final class S3Bucket {
   private static final int NOT_IMPLEMENTED = 501;
   private static final Pattern TRANSIENT_CODE = Pattern.compile("Timeout|Token|Expired");
 
+  /// Enforces the timeouts of all clients. A client is never closed, so its own threads would stay.
+  private static final ScheduledExecutorService TIMER = timer();
+
   private final VaultPlace.Bucket place;
   private final S3Client client;
   private final S3Clock clock = new S3Clock();
@@ -60,7 +65,10 @@ final class S3Bucket {
         S3Client.builder()
             .httpClientBuilder(httpClient(TrustStore.of(place.caFile())))
             .overrideConfiguration(options ->
-                options.apiCallAttemptTimeout(ATTEMPT_TIMEOUT).addExecutionInterceptor(clock))
+                options
+                    .apiCallAttemptTimeout(ATTEMPT_TIMEOUT)
+                    .scheduledExecutorService(TIMER)
+                    .addExecutionInterceptor(clock))
             .region(Region.of(place.region()))
             .credentialsProvider(credentials(place))
             .serviceConfiguration(options -> options.chunkedEncodingEnabled(false))
@@ -79,6 +87,15 @@ final class S3Bucket {
     public UrlConnectionHttpClient.Builder createHttpClientBuilder() {
       return httpClient(TrustStore.SYSTEM);
     }
+  }
+
+  private static ScheduledExecutorService timer() {
+    // Aborting a request can block, so one thread would not suffice.
+    var timer =
+        new ScheduledThreadPoolExecutor(
+            5, Thread.ofPlatform().name("s3-timeout-", 0).daemon().factory());
+    timer.setRemoveOnCancelPolicy(true);
+    return timer;
   }
 
   private static UrlConnectionHttpClient.Builder httpClient(TrustStore trust) {
