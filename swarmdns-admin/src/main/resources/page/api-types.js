@@ -45,7 +45,7 @@
  * @typedef {{ time_millis: string, bytes: string, nodes: string[], regions: number, asked: number,
  *   unsaved: Unsaved[] }} Saved
  * @typedef {{ group: number, saved?: Saved, journal?: { time_millis: string }, unsaved?: Unsaved }} SavedGroup
- * @typedef {{ name: string, external: boolean, state?: { read_millis: string, lost: string[], cause: string } }} Vault
+ * @typedef {{ name: string, external: boolean, state?: { read_millis: string, lost: string[], cause: string, failure: string } }} Vault
  * @typedef {{ recipients: any[], groups: SavedGroup[], files: { node: string, saved: Saved }[], asked: number,
  *   vaults?: Vault[], drill?: import("./backup-periods.js").Drill }} Backups
  */

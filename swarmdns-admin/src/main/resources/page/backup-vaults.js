@@ -33,6 +33,7 @@ function faultsOf({ vaults = [], drill }, { damaged }, { problems }) {
     else if (code === "vault") for (const name of nodes) faults.set(name, "Has incomplete backups");
   }
   for (const { name, state } of vaults) {
+    if (state?.failure && !faults.has(name)) faults.set(name, `Cannot be verified: ${state.failure}`);
     if (state?.lost.length) faults.set(name, `Cannot restore ${count(state.lost.length, "backup")}: ${state.cause}`);
   }
   return faults;
@@ -59,11 +60,12 @@ export function vaultTable(all, history, status) {
     const isReadable = backups.some(({ holders }) => holders.includes(name));
     const fault = faults.get(name) ?? (isReadable ? "" : `Cannot be read from ${asked_node}`);
     const state = vaults.find((vault) => vault.name === name)?.state;
+    const wasRead = state !== undefined && Number(state.read_millis) > 0;
     return [
       name,
       nodes.some(({ metadata }) => metadata.name === name) ? "Node" : "External",
-      fault ? [dot("wrong"), sentence(fault)] : [dot(state ? "" : "waits"), state ? "Good" : "Not verified yet"],
-      state && Number(state.read_millis) > 0 ? when(state.read_millis) : "never",
+      fault ? [dot("wrong"), sentence(fault)] : [dot(wasRead ? "" : "waits"), wasRead ? "Good" : "Not verified yet"],
+      wasRead ? when(state.read_millis) : "never",
       held.length > 0 && contentsOf(held, backups.filter(({ node }) => !node).length),
     ];
   });

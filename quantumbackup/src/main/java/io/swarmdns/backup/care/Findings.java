@@ -2,6 +2,7 @@ package io.swarmdns.backup.care;
 
 import io.swarmdns.backup.archive.StoredContents;
 import io.swarmdns.backup.vault.Inventory;
+import io.swarmdns.backup.vault.ListedObject;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.OwnVault;
 import io.swarmdns.backup.vault.RestorePoint;
@@ -21,16 +22,19 @@ final class Findings implements Inventory {
   private final OwnVault vault;
   private final SignerKeys signer;
   private final NavigableMap<ObjectName, Verdict> verdicts;
-  private final long bytes;
+  private final Map<ObjectName, ListedObject> listed;
   private final boolean isShared;
   private final boolean hasUnknownPoints;
 
   Findings(
-      OwnVault vault, SignerKeys signer, NavigableMap<ObjectName, Verdict> verdicts, long bytes) {
+      OwnVault vault,
+      SignerKeys signer,
+      NavigableMap<ObjectName, Verdict> verdicts,
+      Map<ObjectName, ListedObject> listed) {
     this.vault = vault;
     this.signer = signer;
     this.verdicts = verdicts;
-    this.bytes = bytes;
+    this.listed = listed;
     isShared = !withVerdict(Verdict.Foreign.class).isEmpty();
     hasUnknownPoints = defective().stream().anyMatch(ObjectName::isPoint);
   }
@@ -41,7 +45,13 @@ final class Findings implements Inventory {
 
   /// Returns the total size of all objects.
   long bytes() {
-    return bytes;
+    return listed.values().stream().mapToLong(ListedObject::size).sum();
+  }
+
+  /// See [ListedObject#isHidden].
+  boolean isHidden(ObjectName name) {
+    var object = listed.get(name);
+    return object != null && object.isHidden();
   }
 
   List<ObjectName> withVerdict(Class<? extends Verdict> type) {

@@ -59,7 +59,7 @@ final class Inspector {
     known.keySet().retainAll(listed.keySet());
     var sizes = new HashMap<ObjectName, Long>();
     var verdicts = new TreeMap<ObjectName, Verdict>();
-    long bytes = 0;
+
     // The descending order visits the restore points before their packs.
     for (var object : listed.descendingMap().entrySet()) {
       var name = object.getKey();
@@ -68,13 +68,13 @@ final class Inspector {
       if (verdict.isPresent()) {
         known.put(name, new Known(attributes, verdict.get()));
         verdicts.put(name, verdict.get());
-        bytes += attributes.size();
+
         if (verdict.get() instanceof Verdict.Point point) {
           sizes.putAll(point.sizes());
         }
       }
     }
-    return new Findings(vault, signer, verdicts, bytes);
+    return new Findings(vault, signer, verdicts, listed);
   }
 
   /// Returns an empty result if the object was deleted after the listing.

@@ -73,7 +73,7 @@ final class Repair {
   void completeExisting() throws InterruptedException {
     // The descending order starts with the newest restore points, in case the vault becomes full.
     for (var name : findings.verdicts().descendingKeySet()) {
-      if (name.isPoint() || name.span().isPresent()) {
+      if ((name.isPoint() || name.span().isPresent()) && !findings.isHidden(name)) {
         var _ = obtain(name);
       }
     }
@@ -177,7 +177,13 @@ final class Repair {
   boolean obtain(ObjectName name) throws InterruptedException {
     var verdict = verdicts.get(name);
     if (verdict != null && verdict.isIntact()) {
-      return obtainAll(verdict.references());
+      boolean isComplete = obtainAll(verdict.references());
+      if (findings.isHidden(name)
+          && !stored.contains(name)
+          && writeFailures.size() < REFUSALS_MAX) {
+        reveal(name);
+      }
+      return isComplete;
     }
     boolean isProtected =
         verdict instanceof Verdict.Foreign || verdict instanceof Verdict.Unreadable;
@@ -215,6 +221,23 @@ final class Repair {
       return false;
     }
     return store(name, copy.get()) && isComplete;
+  }
+
+  /// Stores a deleted object again. A restore can read its earlier version, but a copy of the
+  /// bucket or a lifecycle rule would lose it.
+  private void reveal(ObjectName name) throws InterruptedException {
+    var copy = sources.fetch(name);
+    try {
+      var _ =
+          vault.put(
+              name,
+              copy.isPresent()
+                  ? copy.get().bytes()
+                  : vault.read(name, ObjectName.OBJECT_BYTES_MAX));
+      stored.add(name);
+    } catch (IOException e) {
+      writeFailures.add(e);
+    }
   }
 
   private boolean hasNoCopy(ObjectName name) {

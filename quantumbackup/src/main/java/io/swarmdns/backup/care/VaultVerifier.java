@@ -53,6 +53,7 @@ public final class VaultVerifier {
       Set<Step> steps) {}
 
   /// @param damaged the objects that were found damaged, including those that were repaired
+  /// @param unreadable the number of objects that could not be read
   /// @param stored the objects that were copied from other vaults
   /// @param losses the backups that this vault alone cannot restore, newest first
   /// @param gaps the intact backups whose journals end before their successors
@@ -63,6 +64,7 @@ public final class VaultVerifier {
       int objects,
       long bytes,
       List<ObjectName> damaged,
+      int unreadable,
       List<ObjectName> stored,
       List<Loss> losses,
       List<ObjectName> gaps,
@@ -138,6 +140,7 @@ public final class VaultVerifier {
         findings.verdicts().size(),
         findings.bytes(),
         damaged,
+        findings.withVerdict(Verdict.Unreadable.class).size(),
         List.copyOf(repair.stored()),
         analysis.losses(),
         analysis.gaps(),

@@ -254,12 +254,17 @@ public final class DirectoryVault extends OwnVault {
 
   /// Deletes an object. Use this method only in [Retention], or for objects that were never copied
   /// elsewhere.
-  @Override
   public void delete(ObjectName name) throws IOException {
     long size = size(name);
     if (Files.deleteIfExists(path(name))) {
       capacity.remove(size);
     }
+  }
+
+  @Override
+  boolean tryDelete(ObjectName name) throws IOException {
+    delete(name);
+    return true;
   }
 
   /// Quarantines a damaged object by moving it to the `damaged` directory. The object then counts

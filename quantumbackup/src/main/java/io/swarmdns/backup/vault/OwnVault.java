@@ -41,9 +41,10 @@ public abstract sealed class OwnVault implements Vault permits DirectoryVault, S
   /// Returns the current time by the clock of [#modifiedSeconds].
   abstract long nowSeconds() throws IOException;
 
-  /// Deletes an object. The object remains if it is locked, or if this process lacks permission to
-  /// delete it.
-  abstract void delete(ObjectName name) throws IOException;
+  /// Deletes an object, unless it is locked.
+  ///
+  /// @return false if the object is locked
+  abstract boolean tryDelete(ObjectName name) throws IOException;
 
   /// Returns a sub-vault: a separate vault inside this one.
   ///

@@ -178,8 +178,7 @@ public final class Retention {
   private Set<ObjectName> delete(String start, DeletionRule rule) throws IOException {
     var deleted = new HashSet<ObjectName>();
     for (var name : inventory.owned(start)) {
-      if (rule.isObsolete(name)) {
-        vault.delete(name);
+      if (rule.isObsolete(name) && vault.tryDelete(name)) {
         deleted.add(name);
       }
     }

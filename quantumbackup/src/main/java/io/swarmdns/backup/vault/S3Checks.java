@@ -50,11 +50,20 @@ final class S3Checks {
     } catch (IOException refusal) {
       if (!(refusal.getCause() instanceof S3Exception cause)
           || cause.statusCode() != HttpURLConnection.HTTP_FORBIDDEN) {
-        throw refusal;
+        throw days > 0 && rejectsHeaders(refusal)
+            ? new IOException(
+                refusal.getMessage() + "; lock-days requires a bucket with Object Lock", refusal)
+            : refusal;
       }
       // A policy may require conditional writes, which other stores do not support.
       send(request.ifNoneMatch("*").build());
     }
+  }
+
+  private static boolean rejectsHeaders(IOException failure) {
+    return failure.getCause() instanceof S3Exception cause
+        && S3Bucket.deniesFeature(cause)
+        && cause.statusCode() != HttpURLConnection.HTTP_NOT_FOUND;
   }
 
   private void send(PutObjectRequest request) throws IOException {

@@ -263,10 +263,12 @@ public final class S3Vault extends OwnVault {
   /// Deletes an object, including all of its versions if the credentials allow that. A locked
   /// object remains until a later attempt.
   @Override
-  void delete(ObjectName name) throws IOException {
-    if (!versions.delete(name) && head(name).isPresent()) {
+  boolean tryDelete(ObjectName name) throws IOException {
+    var deletion = versions.delete(name);
+    if (deletion == S3Versions.Deletion.UNSUPPORTED && head(name).isPresent()) {
       hide(name);
     }
+    return deletion != S3Versions.Deletion.LOCKED;
   }
 
   /// Deletes an object. In a versioned bucket this only adds a delete marker.

@@ -163,7 +163,11 @@ final class S3Versions {
       return false;
     }
     seen.forEach((key, version) ->
-        bucket.parse(key).ifPresent(name -> objects.put(name, version.attributes)));
+        bucket
+            .parse(key)
+            .ifPresent(name ->
+                objects.put(
+                    name, version.isLatest ? version.attributes : version.attributes.hidden())));
     return true;
   }
 
@@ -271,14 +275,20 @@ final class S3Versions {
     return of(name).stream().filter(version -> !version.isDeleteMarker).toList();
   }
 
+  /// The result of [#delete].
+  enum Deletion {
+    DELETED,
+    LOCKED,
+    /// The object is unversioned, or listing or deleting versions is not supported or not
+    /// permitted.
+    UNSUPPORTED
+  }
+
   /// Deletes all versions of an object. A locked object is left unchanged.
-  ///
-  /// @return true if the versions were deleted or are locked; false if the object is unversioned,
-  ///   or if listing or deleting versions is not supported or not permitted
-  boolean delete(ObjectName name) throws IOException {
+  Deletion delete(ObjectName name) throws IOException {
     var versions = of(name);
     if (versions.stream().allMatch(Version::isPlain)) {
-      return false;
+      return Deletion.UNSUPPORTED;
     }
     // Delete the newest version first. After an interruption, the remaining versions are still
     // listed and are deleted later.
@@ -294,16 +304,15 @@ final class S3Versions {
           throw bucket.failure(e);
         }
         if (isLocked(version, e)) {
-          return true;
+          return Deletion.LOCKED;
         }
-        listingSupport =
-            // Stop listing versions, or every retention run would try to delete the hidden objects
-            // again.
-            ListingSupport.NONE;
-        return false;
+        // Stop listing versions, or every retention run would try to delete the hidden objects
+        // again.
+        listingSupport = ListingSupport.NONE;
+        return Deletion.UNSUPPORTED;
       }
     }
-    return true;
+    return Deletion.DELETED;
   }
 
   /// Returns whether a deletion was rejected because of a lock rather than a missing permission.

@@ -22,6 +22,7 @@ import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.RetentionPolicy;
 import io.swarmdns.backup.vault.Room;
 import io.swarmdns.backup.vault.Vault;
+import io.swarmdns.backup.vault.VersionedStore;
 import io.swarmdns.proto.JournalEntry;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -283,6 +284,39 @@ class VaultVerifierTest {
 
     assertEquals(1, run(Map.of("copy", copy), Step.PRUNE).losses().size());
     assertEquals(List.of(), run(Map.of("copy", copy)).losses());
+  }
+
+  @Test
+  void anArchivedObjectIsReportedByAnHourlyRun() throws Exception {
+    try (var store = new VersionedStore(home)) {
+      verifier = new VaultVerifier(store.place().open(), SIGNER.keys(), Pace.NONE);
+      assertEquals(List.of(), run(Map.of("copy", copy)).losses());
+
+      store.archive(objectsOf(OLDER).getLast());
+
+      assertEquals(List.of(OLDER), lost());
+      verifier = new VaultVerifier(store.place().open(), SIGNER.keys(), Pace.NONE);
+      String cause = run(Map.of()).losses().getFirst().causes().getFirst();
+      assertTrue(cause.contains("storage class GLACIER"), cause);
+    }
+  }
+
+  @Test
+  void theRetainedObjectsBehindDeleteMarkersAreStoredAgain() throws Exception {
+    try (var store = new VersionedStore(home)) {
+      var bucket = store.place().open();
+      for (var name : copy.list("")) {
+        bucket.put(name, copy.read(name, ObjectName.POINT_BYTES_MAX));
+      }
+      run(Map.of(), Step.PRUNE);
+      var expired = vault.lacking(copy.list(""));
+      verifier = new VaultVerifier(bucket, SIGNER.keys(), Pace.NONE);
+      store.deleteAll();
+
+      assertEquals(List.of(), lost());
+
+      assertEquals(expired, bucket.lacking(copy.list("")));
+    }
   }
 
   @Test

@@ -171,7 +171,7 @@ class S3VaultTest {
     assertArrayEquals(new byte[] {1, 2}, vault.readPrefix(POINT, 2));
     assertArrayEquals(new byte[] {1, 2, 3}, vault.readPrefix(POINT, 1024));
     assertTrue(vault.modifiedSeconds(POINT) > 0);
-    vault.delete(POINT);
+    vault.tryDelete(POINT);
     assertFalse(vault.has(POINT));
     assertThrows(NoSuchFileException.class, () -> vault.modifiedSeconds(POINT));
   }

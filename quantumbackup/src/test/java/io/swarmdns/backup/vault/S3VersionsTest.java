@@ -160,7 +160,7 @@ class S3VersionsTest {
     assertThrows(IOException.class, () -> vault.has(POINT));
     assertThrows(IOException.class, () -> vault.read(POINT, 3));
     assertThrows(IOException.class, () -> vault.put(POINT, BYTES));
-    assertThrows(IOException.class, () -> vault.delete(POINT));
+    assertThrows(IOException.class, () -> vault.tryDelete(POINT));
     assertThrows(IOException.class, vault::lockSeconds);
   }
 
@@ -210,6 +210,19 @@ class S3VersionsTest {
     }
   }
 
+  @Test
+  void aListingMarksTheObjectsBehindDeleteMarkers() throws IOException {
+    try (var store = new VersionedStore(directory)) {
+      var vault = store.place().open();
+      vault.put(POINT, BYTES);
+      deleteByHand(vault, POINT);
+      assertTrue(vault.listAll().firstEntry().getValue().isHidden());
+
+      vault.put(POINT, BYTES);
+      assertFalse(vault.listAll().firstEntry().getValue().isHidden());
+    }
+  }
+
   /// An attacker who can only hide restore points must not cause retention to delete the objects
   /// that they reference.
   @Test
@@ -252,10 +265,10 @@ class S3VersionsTest {
     try (var store = new VersionedStore(directory, 10)) {
       var vault = store.place().open();
       vault.put(POINT, BYTES);
-      vault.delete(POINT);
+      vault.tryDelete(POINT);
       assertEquals(1, store.size());
       store.pass(Duration.ofDays(11));
-      vault.delete(POINT);
+      vault.tryDelete(POINT);
       assertEquals(0, store.size());
       assertEquals(List.of(), vault.list(""));
     }

@@ -66,6 +66,7 @@ public final class VersionedStore implements AutoCloseable {
 
   private final Set<Permission> missing = new HashSet<>();
   private final List<String> requests = new ArrayList<>();
+  private final Set<String> archived = new HashSet<>();
   private Instant now = Instant.now();
   private int lastId;
 
@@ -98,6 +99,16 @@ public final class VersionedStore implements AutoCloseable {
 
   synchronized void pass(Duration time) {
     now = now.plus(time);
+  }
+
+  /// Adds a delete marker to every object.
+  public synchronized void deleteAll() {
+    List.copyOf(versions.keySet()).forEach(key -> delete(key, Optional.empty()));
+  }
+
+  /// Moves an object to an archive storage class, as a lifecycle rule does.
+  public synchronized void archive(ObjectName name) {
+    archived.add(place().prefix() + name);
   }
 
   synchronized long nowSeconds() {
@@ -209,6 +220,9 @@ public final class VersionedStore implements AutoCloseable {
           ? Answer.error(405, "MethodNotAllowed", "a delete marker")
           : Answer.error(404, "NoSuchKey", "The specified key does not exist.");
     }
+    if (archived.contains(key) && exchange.getRequestMethod().equals("GET")) {
+      return Answer.error(403, "InvalidObjectState", "not valid for the storage class");
+    }
     var headers = new HashMap<String, String>();
     headers.put(
         "Last-Modified",
@@ -247,8 +261,15 @@ public final class VersionedStore implements AutoCloseable {
           if (all || (isLatest && version.bytes != null)) {
             String kind = !all ? "Contents" : version.bytes == null ? "DeleteMarker" : "Version";
             xml.append(
-                "<%1$s><Key>%2$s</Key><VersionId>%3$s</VersionId><IsLatest>%4$s</IsLatest><LastModified>%5$s</LastModified></%1$s>"
-                    .formatted(kind, key, version.id, isLatest, version.modified));
+                "<%1$s><Key>%2$s</Key><VersionId>%3$s</VersionId><IsLatest>%4$s</IsLatest><LastModified>%5$s</LastModified><Size>%6$d</Size><StorageClass>%7$s</StorageClass></%1$s>"
+                    .formatted(
+                        kind,
+                        key,
+                        version.id,
+                        isLatest,
+                        version.modified,
+                        version.bytes == null ? 0 : version.bytes.length,
+                        archived.contains(key) ? "GLACIER" : "STANDARD"));
           }
         }
       }

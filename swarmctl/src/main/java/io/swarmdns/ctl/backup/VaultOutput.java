@@ -50,6 +50,9 @@ final class VaultOutput {
     if ("failed".equals(drill(lastDrill, vault.getName()))) {
       return "failed the last drill";
     }
-    return vault.hasState() ? "good" : "not verified";
+    if (!state.getFailure().isEmpty()) {
+      return "cannot be verified: " + state.getFailure();
+    }
+    return state.getReadMillis() > 0 ? "good" : "not verified";
   }
 }

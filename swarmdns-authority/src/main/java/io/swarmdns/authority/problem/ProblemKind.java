@@ -372,7 +372,7 @@ public enum ProblemKind {
       WARNING,
       "backup",
       "A vault cannot restore some older backups",
-      "Check the vault's storage. If the backups cannot be repaired, accept their loss with swarmctl backup now"),
+      "Check the vault's storage, and delete the objects that stay unreadable. If the backups cannot be repaired, accept their loss with swarmctl backup now"),
   LOCK_UNVERIFIED(
       INFO,
       "backup",

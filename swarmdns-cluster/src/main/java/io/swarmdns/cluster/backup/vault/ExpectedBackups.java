@@ -46,10 +46,6 @@ record ExpectedBackups(Map<ObjectName, Long> newest, int requests) {
     return journal.hasPosition() ? journal.getPosition().getIndex() : journal.getIndex();
   }
 
-  boolean isNewest(String point) {
-    return ObjectName.parse(point).filter(newest::containsKey).isPresent();
-  }
-
   /// Returns whether a restore point has the same owner as one of the newest backups.
   boolean hasOwnerOf(ObjectName point) {
     return newest.keySet().stream().anyMatch(name -> name.owner().equals(point.owner()));

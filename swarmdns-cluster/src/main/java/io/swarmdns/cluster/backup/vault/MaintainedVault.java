@@ -20,7 +20,8 @@ sealed interface MaintainedVault {
 
   /// A directory or bucket that all nodes share. The leader of group 0 maintains it.
   ///
-  /// @param isUsable false while the vault's [VaultCheck] fails, which reports the cause
+  /// @param isUsable false while the vault's [VaultCheck] fails, which then reports the cause. The
+  ///   maintenance continues, because a full vault needs pruning
   record External(
       ExternalVault vault, BooleanSupplier isUsable, Supplier<Map<String, Vault>> sources)
       implements MaintainedVault {

@@ -17,6 +17,7 @@ import io.swarmdns.system.NodeClock;
 import io.swarmdns.system.TaskMonitor;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
@@ -57,6 +58,10 @@ public final class VaultMaintenance {
   /// Whether the state has losses that the verifier has not seen itself. Only a complete read finds
   /// them again.
   private boolean hasInheritedLosses;
+
+  /// The end of a complete read that has left objects unreadable, or 0. It counts once those
+  /// objects have been read.
+  private long pendingReadMillis;
 
   // By the monotonic clock.
   private long nextRunMillis;
@@ -145,13 +150,8 @@ public final class VaultMaintenance {
       monitor.succeeded();
       return;
     }
-    if (target instanceof MaintainedVault.External external
-        && !external.isUsable().getAsBoolean()) {
-      monitor.succeeded();
-      return;
-    }
     if (!isResponsible) {
-      monitor.run(() -> takeOver(settings));
+      run(() -> takeOver(settings));
     }
     long now = node.clock().monotonic().millis();
     var expected = ExpectedBackups.of(settings, target);
@@ -161,7 +161,8 @@ public final class VaultMaintenance {
             .flatMap(time -> BackupExpiry.policy(options.retention(), time, settings));
     boolean isDue =
         now >= nextRunMillis
-            || (now >= earliestRunMillis && expected.differsFrom(checked))
+            || ((now >= earliestRunMillis || state.getNewestLost())
+                && expected.differsFrom(checked))
             || policy
                 .filter(it ->
                     it.ages().nowSeconds() - lastRunSeconds > EXTERNAL_PRUNE_INTERVAL.toSeconds())
@@ -170,16 +171,33 @@ public final class VaultMaintenance {
       var before = state;
       checked = expected;
       policy.ifPresent(it -> lastRunSeconds = it.ages().nowSeconds());
-      monitor.run(() -> verify(signer.get(), expected, policy));
+      run(() -> verify(signer.get(), expected, policy));
       // A new loss may be transient, for example while a journal is being copied.
       boolean retries =
           monitor.isFailing()
-              || missingObjects > 0
+              || !state.getFailure().isEmpty()
+              || state.getNewestLost()
               || !state.getLostList().equals(before.getLostList())
               || !state.getGapsList().equals(before.getGapsList());
       earliestRunMillis = now + INTERVAL_MIN.toMillis();
       nextRunMillis = retries ? earliestRunMillis : now + interval().toMillis();
     }
+  }
+
+  /// Records a failure in the state. It also becomes a failing task, unless the vault's check
+  /// reports a cause.
+  private void run(TaskMonitor.Work work) {
+    monitor.run(() -> {
+      try {
+        work.run();
+      } catch (IOException | RuntimeException e) {
+        state = VaultStates.failed(state, ExceptionText.of(e));
+        if (!(target instanceof MaintainedVault.External external)
+            || external.isUsable().getAsBoolean()) {
+          throw e;
+        }
+      }
+    });
   }
 
   /// Continues from the recorded state, after a restart or a change of leader.
@@ -214,15 +232,21 @@ public final class VaultMaintenance {
             new VaultVerifier.Task(
                 expected.newest(), isWanted, policy, target.sources().get(), steps));
     var next = VaultStates.next(state, report, expected, policy);
-    boolean hasReadAll = steps.contains(Step.READ_ALL) && report.objects() > 0;
-    if (hasReadAll) {
+    if (steps.contains(Step.READ_ALL) && report.objects() > 0) {
       hasInheritedLosses = false;
-      next.setReadMillis(node.clock().millis()).setReadBytes(report.bytes());
+      pendingReadMillis = node.clock().millis();
       LOG.info(
-          "read all {} backup objects in vault {}: {} are damaged",
+          "verified the {} backup objects in vault {}: {} damaged, {} unreadable",
           report.objects(),
           target.name(),
-          report.damaged().size());
+          report.damaged().size(),
+          report.unreadable());
+    }
+    boolean hasReadAll =
+        pendingReadMillis != 0 && (report.unreadable() == 0 || report.losses().isEmpty());
+    if (hasReadAll) {
+      next.setReadMillis(pendingReadMillis).setReadBytes(report.bytes());
+      pendingReadMillis = 0;
     }
     if (steps.contains(Step.PRUNE)) {
       prunedSeconds = lastRunSeconds;
@@ -235,15 +259,15 @@ public final class VaultMaintenance {
             .mapToInt(loss -> loss.causes().size())
             .sum();
     if (hasReadAll && target instanceof MaintainedVault.Local local) {
-      Scrub.record(local.vault(), node.clock().instant());
+      Scrub.record(local.vault(), Instant.ofEpochMilli(state.getReadMillis()));
     }
   }
 
   private Set<Step> dueSteps(Optional<RetentionPolicy> policy) {
     var steps = EnumSet.noneOf(Step.class);
+    long readMillis = pendingReadMillis != 0 ? pendingReadMillis : state.getReadMillis();
     if (hasInheritedLosses
-        || Math.abs(node.clock().millis() - state.getReadMillis())
-            >= options.scrubEvery().toMillis()) {
+        || Math.abs(node.clock().millis() - readMillis) >= options.scrubEvery().toMillis()) {
       steps.add(Step.READ_ALL);
     }
     if (policy.isPresent()

@@ -30,7 +30,9 @@ final class VaultStates {
       Optional<RetentionPolicy> policy) {
     var losses = new ArrayList<>(report.losses());
     losses.sort(Comparator.comparing(loss -> !expected.newest().containsKey(loss.point())));
-    var next = last.toBuilder().clearLost().clearCause().clearGaps().clearRenewals();
+    var next = last.toBuilder().clearLost().clearCause().clearGaps().clearRenewals().clearFailure();
+    next.setNewestLost(
+        !losses.isEmpty() && expected.newest().containsKey(losses.getFirst().point()));
     losses.stream().limit(POINTS_MAX).forEach(loss -> next.addLost(loss.point().text()));
     report.gaps().stream().limit(POINTS_MAX).forEach(point -> next.addGaps(point.text()));
     for (var loss : losses) {
@@ -41,8 +43,7 @@ final class VaultStates {
     if (losses.isEmpty()) {
       next.clearAsked();
     } else {
-      String cause = losses.getFirst().causes().getFirst();
-      next.setCause(cause.substring(0, Math.min(cause.length(), CAUSE_LENGTH_MAX)));
+      next.setCause(truncate(losses.getFirst().causes().getFirst()));
     }
     var known = Set.copyOf(last.getLostList());
     if (losses.stream()
@@ -52,6 +53,14 @@ final class VaultStates {
     }
     return next.setOutdatedSinceMillis(
         outdatedSinceMillis(report, expected, policy.orElse(RetentionPolicy.KEEP_ALL)));
+  }
+
+  static VaultState failed(VaultState last, String cause) {
+    return last.toBuilder().setFailure(truncate(cause)).build();
+  }
+
+  private static String truncate(String cause) {
+    return cause.substring(0, Math.min(cause.length(), CAUSE_LENGTH_MAX));
   }
 
   /// The newest backup of a group is kept at any age, but has no deleted zone until the group
@@ -70,21 +79,19 @@ final class VaultStates {
         .orElse(0);
   }
 
-  /// The loss of a newest backup lasts until a repair or the next backup. The loss of an older
-  /// backup cannot be undone, so the next requested backup acknowledges it.
+  /// The loss of a newest backup lasts until a repair or the next backup has been verified. The
+  /// loss of an older backup cannot be undone, so the next requested backup acknowledges it.
   static Optional<Problem> problem(
       VaultState state, MaintainedVault vault, ExpectedBackups expected) {
     boolean isLocal = vault instanceof MaintainedVault.Local;
     String place = isLocal ? "on this node" : "in vault " + vault.name();
-    var newest = state.getLostList().stream().filter(expected::isNewest).findFirst();
     Problem problem;
-    if (newest.isPresent()) {
-      String cause = newest.get().equals(state.getLost(0)) ? ": " + state.getCause() : "";
+    if (state.getNewestLost()) {
       problem =
           new Problem(
               isLocal ? ProblemKind.VAULT : ProblemKind.VAULT_INCOMPLETE,
-              "the newest backup of %s %s cannot be restored%s"
-                  .formatted(owner(new ObjectName(newest.get())), place, cause));
+              "the newest backup of %s %s cannot be restored: %s"
+                  .formatted(owner(new ObjectName(state.getLost(0))), place, state.getCause()));
     } else if (state.getLostCount() > 0 && expected.requests() < state.getAsked()) {
       String backups =
           state.getLostCount() == 1 ? "an older backup" : state.getLostCount() + " older backups";

@@ -33,6 +33,7 @@ import io.swarmdns.testkit.time.AlwaysTrustedClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -78,6 +79,7 @@ class VaultMaintenanceTest {
   private Instant monotonic = Instant.EPOCH;
   private boolean isInDoubt;
   private boolean isLeader = true;
+  private boolean isUsable = true;
   private Optional<SignerKeys> signer = Optional.of(SIGNER.keys());
   private DirectoryVault vault;
   private VaultMaintenance maintenance;
@@ -199,7 +201,7 @@ class VaultMaintenanceTest {
             CLUSTER,
             this::settings,
             System::nanoTime);
-    maintain(new MaintainedVault.External(external, () -> true, () -> peers));
+    maintain(new MaintainedVault.External(external, () -> isUsable, () -> peers));
     return copy;
   }
 
@@ -317,6 +319,7 @@ class VaultMaintenanceTest {
         Files.createSymbolicLink(vault.directory().resolve("journal"), home.resolve("absent"));
     pollAfter(INITIAL_DELAY);
     assertTrue(maintenance.monitor().isFailing());
+    assertTrue(maintenance.state().orElseThrow().getFailure().contains("journal"));
     Files.delete(unmounted);
 
     pollAfter(Duration.ofSeconds(seconds));
@@ -392,6 +395,44 @@ class VaultMaintenanceTest {
     assertRaised("vault", maintenance.problem());
     pollAfter(INITIAL_DELAY);
     assertRaised("vault", maintenance.problem());
+  }
+
+  @Test
+  void aVaultThatRefusesWritesIsStillPruned() throws IOException {
+    var full = addExternal("full");
+    isUsable = false;
+
+    pollAfter(INITIAL_DELAY);
+
+    assertEquals(RETAINED, points(full));
+  }
+
+  @Test
+  void aCriticalProblemEndsOnlyWhenTheNextBackupHasBeenVerified() throws IOException {
+    recordNewest(EXPIRES_IN_AN_HOUR, "n1");
+    rotPackOf(EXPIRES_IN_AN_HOUR);
+    pollAfter(INITIAL_DELAY);
+
+    recordNewest(NEWEST, "n1");
+    assertRaised("vault", maintenance.problem());
+    pollAfter(Duration.ZERO);
+    assertRaised("backup-lost", maintenance.problem());
+  }
+
+  @Test
+  void aVaultCountsAsReadInFullOnlyOnceEveryObjectHasBeenRead() throws IOException {
+    var file = vault.directory().resolve(NEWEST.text());
+    var moved = Files.move(file, home.resolve("moved"));
+    Files.createDirectory(file);
+    pollAfter(INITIAL_DELAY);
+    assertEquals(0, maintenance.state().orElseThrow().getReadMillis());
+
+    Files.move(moved, file, StandardCopyOption.REPLACE_EXISTING);
+    pollAfter(Duration.ofMinutes(1));
+
+    assertEquals(
+        START.plus(INITIAL_DELAY).toEpochMilli(),
+        maintenance.state().orElseThrow().getReadMillis());
   }
 
   @Test
