@@ -137,7 +137,10 @@ public final class BackupHistoryReader {
     if (holders.isEmpty()) {
       throw new IOException("no vault has a complete copy of the backup and of its journal");
     }
-    // Damage that no verification has found yet can leave a point without valid object names.
+    if (!vaults.isIntact(name, signed)) {
+      throw new IOException("no vault has an intact copy of the restore point");
+    }
+    // While the signer is unknown, only the structure of the point can be checked.
     var _ = new StoredContents().point(signed);
     var point = BackupPoint.parseFrom(SignedPoint.parseFrom(signed).getPoint());
     var recipients = new TreeSet<String>();

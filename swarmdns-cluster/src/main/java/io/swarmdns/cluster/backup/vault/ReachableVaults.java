@@ -50,6 +50,11 @@ public final class ReachableVaults implements Vault {
     return List.copyOf(unlisted.values());
   }
 
+  /// Verifies the result of [#read], which is a damaged copy if no vault has an intact one.
+  boolean isIntact(ObjectName name, byte[] bytes) {
+    return check.isGood(name, bytes);
+  }
+
   private Map<String, Vault> working() {
     var working = new TreeMap<>(byHolder());
     working.keySet().removeAll(unlisted.keySet());

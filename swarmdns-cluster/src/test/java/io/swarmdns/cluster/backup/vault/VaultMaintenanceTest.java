@@ -2,6 +2,7 @@ package io.swarmdns.cluster.backup.vault;
 
 import static io.swarmdns.testkit.junit.RaisedProblems.assertRaised;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
@@ -468,6 +469,20 @@ class VaultMaintenanceTest {
 
     assertEquals(RETAINED.size(), history.getBackupsCount());
     assertEquals(EXPIRED.text(), history.getDamaged(0).getName());
+  }
+
+  @Test
+  void aRestorePointWithAnInvalidSignatureIsNoSuccessorInTheHistory() throws IOException {
+    byte[] bytes = vault.read(NEWEST, ObjectName.POINT_BYTES_MAX);
+    bytes[bytes.length - 1] ^= 1;
+    Files.write(vault.directory().resolve(NEWEST.text()), bytes);
+
+    var vaults =
+        new ReachableVaults(vault, () -> Map.of("n1", vault), new ObjectChecks(SIGNER.keys()));
+    var history = new BackupHistoryReader(settings(), vaults).history();
+
+    assertEquals(NEWEST.text(), history.getDamaged(0).getName());
+    assertFalse(history.getBackups(0).getHasSuccessor());
   }
 
   @Test

@@ -39,7 +39,7 @@ class VaultModelTest {
     }
     // Seeds 50 and 64 fail a stat call during pruning. The later ones have found faults.
     return LongStream.concat(
-        LongStream.rangeClosed(1, 40), LongStream.of(50, 64, 74, 92, 312, 447));
+        LongStream.rangeClosed(1, 40), LongStream.of(50, 64, 74, 92, 312, 447, 739));
   }
 
   @ParameterizedTest(name = "seed {0}")
