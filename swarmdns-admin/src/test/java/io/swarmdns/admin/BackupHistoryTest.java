@@ -19,6 +19,7 @@ class BackupHistoryTest {
   @TempDir Path directory;
 
   private static SignedPoint point(BackupPoint.Builder point) {
+    point.getContentsBuilder().setHash(ByteString.copyFrom(new byte[32]));
     return SignedPoint.newBuilder().setPoint(point.build().toByteString()).build();
   }
 
