@@ -176,6 +176,7 @@ class RetentionJobTest {
       int days, boolean hasBackups, String remains) throws Exception {
     if (hasBackups) {
       set("key {kind: SAVED_GROUP name: '0'} saved_group {}");
+      set("key {kind: VAULT_STATE name: 'n1'} vault_state {holder: 'n1' read_millis: 1}");
     }
     deleteZones();
     age(days);

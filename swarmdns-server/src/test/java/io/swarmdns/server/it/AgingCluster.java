@@ -290,9 +290,22 @@ public final class AgingCluster implements AutoCloseable {
     return open(vault).list(ObjectName.points(0));
   }
 
-  /// Returns the external restore points that are not dated in the future. The others can be
-  /// retained for longer.
-  public List<ObjectName> pastPoints() throws IOException {
+  /// Returns the external restore points that have a successor, if neither is dated in the future.
+  /// The others can be retained for longer.
+  public List<ObjectName> supersededPoints() throws IOException {
+    var all = points(externalVault());
+    var past = pastPoints();
+    var superseded = new ArrayList<ObjectName>();
+    for (int i = 1; i < all.size(); i++) {
+      var point = all.get(i - 1);
+      if (point.owner().equals(all.get(i).owner()) && past.containsAll(all.subList(i - 1, i + 1))) {
+        superseded.add(point);
+      }
+    }
+    return superseded;
+  }
+
+  private List<ObjectName> pastPoints() throws IOException {
     var past = new ArrayList<ObjectName>();
     for (var name : points(externalVault())) {
       try {

@@ -3,11 +3,13 @@ package io.swarmdns.server.it.aging;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.server.it.AgingCluster;
 import io.swarmdns.server.it.Operator;
 import io.swarmdns.server.it.TestNode;
 import io.swarmdns.server.it.ValidatingClient;
 import io.swarmdns.testkit.peer.Program;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -75,17 +77,16 @@ class ChurnIT {
       site.owner().run("group spread 1 --copies 1");
       for (int round = 1; round <= ROUNDS; round++) {
         churn(site, "round" + round + ".test");
-        // The second period ends the retention of the backups that were made before the first one
-        // ended.
-        for (int period = 0; period < 2; period++) {
-          passRetention(site);
+        // A backup ages from the creation of its successor. The first period ends the retention of
+        // the zones, and the third that of the last
+        // backup that contains them.
+        List<ObjectName> superseded = List.of();
+        for (int period = 0; period < 3; period++) {
+          superseded = passRetention(site, superseded);
         }
-        assertEquals(
-            round * (long) ZONES,
-            Files.readString(node.log())
-                .lines()
-                .filter(line -> line.contains("DNSSEC keys of the deleted zone"))
-                .count());
+        long deleted = round * (long) ZONES;
+        site.await("the keys have expired", () -> expiredKeys(node) >= deleted);
+        assertEquals(deleted, expiredKeys(node));
         Thread.sleep(Duration.ofSeconds(70)); // Surplus serials are pruned once a minute.
         rounds.add(measure(node, round));
         System.out.println("round " + round + ", in KiB: " + rounds.getLast());
@@ -130,7 +131,17 @@ class ChurnIT {
     }
   }
 
-  private static void passRetention(AgingCluster site) throws Exception {
+  private static long expiredKeys(TestNode node) throws IOException {
+    return Files.readString(node.log())
+        .lines()
+        .filter(line -> line.contains("DNSSEC keys of the deleted zone"))
+        .count();
+  }
+
+  /// @param superseded the backups that had a successor before this period
+  /// @return the backups that have a successor after this period
+  private static List<ObjectName> passRetention(AgingCluster site, List<ObjectName> superseded)
+      throws Exception {
     site.owner().run("backup now");
     var old = site.points(site.first().vault());
     site.skipDays(450);
@@ -138,9 +149,10 @@ class ChurnIT {
     site.confirmTime();
     site.await(
         "the backups are pruned",
-        () -> Collections.disjoint(old, site.points(site.first().vault())));
+        () -> Collections.disjoint(superseded, site.points(site.first().vault())));
     site.change();
     site.cluster.awaitStable();
+    return old;
   }
 
   private Map<String, Long> measure(TestNode node, int round) throws Exception {

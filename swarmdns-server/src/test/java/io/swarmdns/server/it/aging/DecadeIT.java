@@ -4,6 +4,7 @@ import static io.swarmdns.server.it.AgingCluster.ZONE;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.server.it.AgingCluster;
 import io.swarmdns.server.it.TestNode;
 import java.io.IOException;
@@ -55,6 +56,11 @@ class DecadeIT {
   private int grants;
   private int prunedYears;
 
+  /// The backups that had a successor at the start of the previous year, and their cluster.
+  private List<ObjectName> superseded = List.of();
+
+  private String supersededCluster = "";
+
   @SuppressWarnings("NullAway.Init") // created before each test
   private AgingCluster site;
 
@@ -80,7 +86,8 @@ class DecadeIT {
     for (int year = 1; year <= YEARS; year++) {
       runYear(year);
     }
-    assertTrue(prunedYears >= YEARS / 2, "years with pruning: " + prunedYears);
+    // The first year has nothing to prune, and each of up to three restores interrupts two years.
+    assertTrue(prunedYears >= YEARS - 7, "years with pruning: " + prunedYears);
     assertTrue(site.resolver.usedZsks() >= YEARS / 2, "ZSKs: " + site.resolver.usedZsks());
     report(
         "passed, with %d ZSKs and pruning in %d years"
@@ -94,7 +101,7 @@ class DecadeIT {
     }
     var deleted = deleteZone();
     site.owner().run("backup now");
-    var old = site.pastPoints();
+    var old = site.supersededPoints();
     assertFalse(old.isEmpty());
     var clusterId = site.clusterId();
     for (int i = 0; i < EVENTS_PER_YEAR; i++) {
@@ -111,14 +118,18 @@ class DecadeIT {
     site.await(
         "the deleted zone has expired",
         () -> !site.owner().run("zone list --deleted").contains(deleted));
-    if (clusterId.equals(site.clusterId())) {
+    // Thinning can replace a successor with a backup that is a month younger, so one year may not
+    // suffice.
+    if (supersededCluster.equals(site.clusterId())) {
       site.await(
-          "last year's backups are pruned",
+          "the backups from before last year are pruned",
           () ->
-              Collections.disjoint(old, site.points(site.externalVault()))
-                  && Collections.disjoint(old, site.points(site.first().vault())));
+              Collections.disjoint(superseded, site.points(site.externalVault()))
+                  && Collections.disjoint(superseded, site.points(site.first().vault())));
       prunedYears++;
     }
+    superseded = old;
+    supersededCluster = clusterId;
     report("year " + year + ": restart and restore");
     site.killAll();
     site.startAll();

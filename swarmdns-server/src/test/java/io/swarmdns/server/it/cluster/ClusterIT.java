@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.swarmdns.server.it.TestCluster;
 import io.swarmdns.server.it.TestNode;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -259,17 +260,14 @@ class ClusterIT {
     }
   }
 
-  /// Flips a bit in the middle of the log's open segment.
+  /// Flips a bit in the text of an entry in the log's open segment. A wrong length prefix could
+  /// look like an incomplete last entry.
   private static void flipABit(Path log) throws IOException {
     try (var all = Files.walk(log)) {
       for (var segment :
           all.filter(file -> file.getFileName().toString().startsWith("log_inprogress")).toList()) {
         byte[] bytes = Files.readAllBytes(segment);
-        int end = bytes.length;
-        while (end > 0 && bytes[end - 1] == 0) {
-          end--;
-        }
-        bytes[end / 2] ^= 0x10;
+        bytes[new String(bytes, StandardCharsets.ISO_8859_1).indexOf("node n")] ^= 0x10;
         Files.write(segment, bytes);
       }
     }
