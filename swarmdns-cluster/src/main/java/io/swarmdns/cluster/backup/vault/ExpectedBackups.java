@@ -14,7 +14,8 @@ import java.util.function.Predicate;
 ///   the log index up to which its journal is saved
 /// @param requests the number of requested backups
 record ExpectedBackups(Map<ObjectName, Long> newest, int requests) {
-  /// An external vault has all backups, and a node has those of which it is a holder.
+  /// An external vault must have every backup. A node must have the backups that list it as a
+  /// holder.
   static ExpectedBackups of(Settings settings, MaintainedVault vault) {
     Predicate<SavedGroup> isHeld =
         saved ->

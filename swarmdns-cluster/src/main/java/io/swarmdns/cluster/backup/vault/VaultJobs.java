@@ -117,17 +117,18 @@ public final class VaultJobs {
     }
     var recorded = settings.backups().vaultStates();
     var change = SettingsChange.newBuilder();
-    all.forEach((name, maintenance) ->
-        maintenance
-            .state()
-            .filter(state ->
-                !state.equals(recorded.get(name))
-                    && (!maintenance.equals(local) || isHolder(settings, name)))
-            .ifPresent(state ->
-                change
-                    .addSetBuilder()
-                    .setKey(BackupProgress.vaultStateKey(name))
-                    .setVaultState(state)));
+    for (var vault : all.entrySet()) {
+      var state = vault.getValue().state();
+      boolean isRecordable = !vault.getValue().equals(local) || isHolder(settings, context.name());
+      if (state.isPresent() && isRecordable && !state.get().equals(recorded.get(vault.getKey()))) {
+        var key = BackupProgress.vaultStateKey(vault.getKey());
+        // The precondition stops a node whose settings are outdated.
+        settings
+            .get(key.getKind(), key.getName())
+            .ifPresentOrElse(change::addExpected, () -> change.addAbsent(key));
+        change.addSetBuilder().setKey(key).setVaultState(state.get());
+      }
+    }
     for (String name : recorded.keySet()) {
       if (isLeader() && !isHolder(settings, name) && !all.containsKey(name)) {
         change.addRemove(BackupProgress.vaultStateKey(name));

@@ -26,13 +26,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Runs the [VaultVerifier] of one vault when it is due, and keeps the result. One thread at a time
 /// calls [#poll].
 public final class VaultMaintenance {
-  private static final Logger LOG = LoggerFactory.getLogger(VaultMaintenance.class);
 
   /// Verifying a large vault takes hours at the rate limit.
   static final Duration RUN_MAX = Duration.ofDays(1);
@@ -44,8 +41,6 @@ public final class VaultMaintenance {
   /// External vaults are pruned rarely, because object stores charge per request.
   private static final Duration EXTERNAL_PRUNE_INTERVAL = Duration.ofDays(1);
 
-  private static final int NAMES_LOGGED = 20;
-
   private final LocalNode node;
   private final MaintainedVault target;
   private final Options options;
@@ -53,6 +48,7 @@ public final class VaultMaintenance {
   private final TaskMonitor monitor;
 
   private @Nullable VaultVerifier verifier;
+  private boolean hasRun;
   private ExpectedBackups checked = new ExpectedBackups(Map.of(), 0);
 
   /// Whether the state has losses that the verifier has not seen itself. Only a complete read finds
@@ -150,7 +146,8 @@ public final class VaultMaintenance {
       monitor.succeeded();
       return;
     }
-    if (!isResponsible) {
+    // Until the first run, the settings may still be replaying an earlier state.
+    if (!isResponsible || !hasRun) {
       run(() -> takeOver(settings));
     }
     long now = node.clock().monotonic().millis();
@@ -169,6 +166,7 @@ public final class VaultMaintenance {
                 .isPresent();
     if (isResponsible && isDue) {
       var before = state;
+      hasRun = true;
       checked = expected;
       policy.ifPresent(it -> lastRunSeconds = it.ages().nowSeconds());
       run(() -> verify(signer.get(), expected, policy));
@@ -231,16 +229,12 @@ public final class VaultMaintenance {
         verifier.run(
             new VaultVerifier.Task(
                 expected.newest(), isWanted, policy, target.sources().get(), steps));
+    var log = new VerificationLog(target);
     var next = VaultStates.next(state, report, expected, policy);
     if (steps.contains(Step.READ_ALL) && report.objects() > 0) {
       hasInheritedLosses = false;
       pendingReadMillis = node.clock().millis();
-      LOG.info(
-          "verified the {} backup objects in vault {}: {} damaged, {} unreadable",
-          report.objects(),
-          target.name(),
-          report.damaged().size(),
-          report.unreadable());
+      log.completeRead(report);
     }
     boolean hasReadAll =
         pendingReadMillis != 0 && (report.unreadable() == 0 || report.losses().isEmpty());
@@ -251,7 +245,7 @@ public final class VaultMaintenance {
     if (steps.contains(Step.PRUNE)) {
       prunedSeconds = lastRunSeconds;
     }
-    log(report);
+    log.changes(report, state);
     state = next.build();
     missingObjects =
         report.losses().stream()
@@ -275,53 +269,5 @@ public final class VaultMaintenance {
       steps.add(Step.PRUNE);
     }
     return steps;
-  }
-
-  private void log(VaultVerifier.Report report) {
-    var repaired = report.damaged().stream().filter(Set.copyOf(report.stored())::contains).toList();
-    if (!repaired.isEmpty()) {
-      LOG.warn(
-          "replaced {} damaged backup objects in vault {}: {}",
-          repaired.size(),
-          target.name(),
-          repaired.stream().limit(NAMES_LOGGED).toList());
-    }
-    if (report.stored().size() > repaired.size()) {
-      LOG.info(
-          "copied {} missing backup objects to vault {}",
-          report.stored().size() - repaired.size(),
-          target.name());
-    }
-    for (var loss : report.losses()) {
-      if (!state.getLostList().contains(loss.point().text())) {
-        LOG.error(
-            "backup {} in vault {} cannot be restored: {}",
-            loss.point(),
-            target.name(),
-            loss.causes().getFirst());
-      }
-    }
-    var pruning = report.pruning();
-    pruning
-        .expired()
-        .forEach(point ->
-            LOG.info("retention has ended for backup {} in vault {}", point, target.name()));
-    if (pruning.deleted() > 0) {
-      LOG.info(
-          "deleted {} expired or unused backup objects from vault {}",
-          pruning.deleted(),
-          target.name());
-    }
-    pruning
-        .failure()
-        .map(ExceptionText::of)
-        .ifPresent(cause -> {
-          if (isLocal()) {
-            TaskMonitor.failRun(
-                LOG, "cannot delete expired backups from this node's vault: {}", cause);
-          } else { // Without the permission to delete, retention is left to the vault's operator.
-            LOG.info("cannot delete expired backups from vault {}: {}", target.name(), cause);
-          }
-        });
   }
 }

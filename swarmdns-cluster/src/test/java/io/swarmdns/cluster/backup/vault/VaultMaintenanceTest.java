@@ -389,9 +389,11 @@ class VaultMaintenanceTest {
     assertRaised("vault", maintenance.problem());
     assertTrue(maintenance.problem().orElseThrow().message().contains(pack + " is damaged"));
     assertEquals(List.of(NEWEST.text()), maintenance.state().orElseThrow().getRenewalsList());
-    recordState(maintenance);
+    var beforeRestart = maintenance;
 
     restart();
+    pollAfter(Duration.ZERO);
+    recordState(beforeRestart); // The log is replayed after the first poll.
     pollAfter(Duration.ZERO);
     assertRaised("vault", maintenance.problem());
     pollAfter(INITIAL_DELAY);

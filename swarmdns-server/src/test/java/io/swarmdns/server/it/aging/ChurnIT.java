@@ -77,9 +77,8 @@ class ChurnIT {
       site.owner().run("group spread 1 --copies 1");
       for (int round = 1; round <= ROUNDS; round++) {
         churn(site, "round" + round + ".test");
-        // A backup ages from the creation of its successor. The first period ends the retention of
-        // the zones, and the third that of the last
-        // backup that contains them.
+        // The zones expire in the first period. Their last backup is superseded in the second
+        // period, and expires in the third.
         List<ObjectName> superseded = List.of();
         for (int period = 0; period < 3; period++) {
           superseded = passRetention(site, superseded);
