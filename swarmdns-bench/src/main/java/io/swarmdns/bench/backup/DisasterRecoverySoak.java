@@ -1,6 +1,7 @@
 package io.swarmdns.bench.backup;
 
 import io.grpc.StatusException;
+import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.bench.ClusterBenchCommand;
 import io.swarmdns.bench.cluster.Await;
 import io.swarmdns.bench.cluster.BenchBackupRecipient;
@@ -262,7 +263,9 @@ public final class DisasterRecoverySoak extends ClusterBenchCommand {
   /// Copies the shared vault without the newest journal segment of each placement group.
   private static Path copyWithoutNewestSegments(LostCluster lost, Path to) throws IOException {
     copy(lost, to, _ -> true);
-    try (var groups = Files.list(to.resolve("journal"))) {
+    var vault = new DirectoryVault(to);
+    var part = vault.part(vault.parts().getFirst());
+    try (var groups = Files.list(part.directory().resolve("journal"))) {
       for (Path group : groups.toList()) {
         try (var files = Files.walk(group)) {
           var newest =
