@@ -160,7 +160,7 @@ public final class BackupVerifier {
   /// Verifies every segment, including the redundant ones and those of other branches.
   private void verifySegments(Vault vault, SignerKeys signer, EpochKeys keys, Set<Integer> groups)
       throws IOException {
-    var all = new JournalReader(vault, vault.list("journal/"), signer);
+    var all = new JournalReader(vault, vault.list(ObjectName.JOURNALS), signer);
     for (var name : all.segments()) {
       try {
         var segment = all.verify(name);

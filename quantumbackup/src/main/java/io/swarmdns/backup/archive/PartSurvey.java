@@ -81,7 +81,7 @@ final class PartSurvey {
     isEmpty =
         lostKeys.isEmpty()
             && vault.list(ObjectName.POINTS).isEmpty()
-            && vault.list("journal/").isEmpty();
+            && vault.list(ObjectName.JOURNALS).isEmpty();
     keys.addAll(StoredKey.readAll(vault, failures));
     for (var key : keys) {
       clusters.add(key.cluster());

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 /// thread-safe.
 ///
 /// A damaged object stays in place until a verified copy replaces it, so that a restore notices the
-/// damage. Unreadable objects, and those of other clusters, are never changed.
+/// damage. Unreadable objects and foreign objects are never overwritten.
 @Internal
 public final class VaultVerifier {
   private final OwnVault vault;

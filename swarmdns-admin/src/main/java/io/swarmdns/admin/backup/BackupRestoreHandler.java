@@ -44,7 +44,6 @@ import java.util.stream.Collectors;
 /// Reads backups for clients: stored objects in encrypted form, and single zones if the client
 /// supplies the decryption keys. Blocks.
 public final class BackupRestoreHandler {
-  private static final int OBJECT_BYTES_MAX = 1 << 30;
   private static final int CHUNK_BYTES = 256 << 10;
 
   /// The maximum number of object names in one response, which amounts to about 0.5 MiB.
@@ -77,7 +76,7 @@ public final class BackupRestoreHandler {
         ObjectName.parse(name).orElseThrow(() -> Arguments.invalid("invalid backup object name"));
     byte[] bytes;
     try {
-      bytes = vaults.get().read(object, OBJECT_BYTES_MAX);
+      bytes = vaults.get().read(object, ObjectName.OBJECT_BYTES_MAX);
     } catch (NoSuchFileException e) {
       throw Arguments.notFound("backup object " + object + " not found");
     }

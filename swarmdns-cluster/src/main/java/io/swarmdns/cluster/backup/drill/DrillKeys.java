@@ -18,7 +18,6 @@ import java.util.Set;
 /// Selects the epoch keys for a drill of a vault. The client decrypts the keys from any copy, but a
 /// real restore must find each key in the vault from which it restores.
 public record DrillKeys(Vault vault, SignerKeys signer) {
-  private static final int OBJECT_BYTES_MAX = 1 << 30;
 
   /// Returns the epochs that a restore of the newest state needs. Reads the data of the newest
   /// backups, because a restore replaces a damaged backup with an older one of another epoch.
@@ -71,7 +70,7 @@ public record DrillKeys(Vault vault, SignerKeys signer) {
   private Optional<String> fault(ByteString epoch) {
     var name = ObjectName.ofKey(epoch);
     try {
-      return new ObjectChecks(signer).isGood(name, vault.read(name, OBJECT_BYTES_MAX))
+      return new ObjectChecks(signer).isGood(name, vault.read(name, ObjectName.OBJECT_BYTES_MAX))
           ? Optional.empty()
           : Optional.of("the epoch key " + name + " is damaged");
     } catch (IOException e) {
@@ -90,7 +89,7 @@ public record DrillKeys(Vault vault, SignerKeys signer) {
     @Override
     public boolean has(ObjectName name) {
       try {
-        var _ = vault.read(name, OBJECT_BYTES_MAX);
+        var _ = vault.read(name, ObjectName.OBJECT_BYTES_MAX);
         return true;
       } catch (IOException _) {
         return false;

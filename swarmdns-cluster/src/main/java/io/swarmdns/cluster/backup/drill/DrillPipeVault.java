@@ -17,7 +17,6 @@ import java.util.List;
 /// process sends requests on its standard output and receives replies on its standard input.
 /// Thread-safe.
 public record DrillPipeVault(InputStream in, OutputStream out) implements Vault {
-  private static final int OBJECT_BYTES_MAX = 1 << 30;
 
   private synchronized DrillReply call(DrillStep.Builder request) throws IOException {
     request.build().writeDelimitedTo(out);
@@ -83,7 +82,8 @@ public record DrillPipeVault(InputStream in, OutputStream out) implements Vault 
   private static void readInto(DrillReply.Builder reply, Vault vault, ObjectName name)
       throws IOException {
     try {
-      reply.setBytes(UnsafeByteOperations.unsafeWrap(vault.read(name, OBJECT_BYTES_MAX)));
+      reply.setBytes(
+          UnsafeByteOperations.unsafeWrap(vault.read(name, ObjectName.OBJECT_BYTES_MAX)));
     } catch (NoSuchFileException _) {
       reply.setMissing(true);
     }

@@ -37,7 +37,6 @@ import org.slf4j.LoggerFactory;
 /// that can decrypt each backup. Needs no decryption key.
 public final class BackupHistoryReader {
   private static final Logger LOG = LoggerFactory.getLogger(BackupHistoryReader.class);
-  private static final int OBJECT_BYTES_MAX = 16 << 20;
 
   private final ReachableVaults vaults;
   private final Settings settings;
@@ -172,7 +171,8 @@ public final class BackupHistoryReader {
   private List<WrappedKey> keys(ByteString epoch) throws IOException {
     var known = keys.get(epoch);
     if (known == null) {
-      var signed = SignedPoint.parseFrom(vaults.read(ObjectName.ofKey(epoch), OBJECT_BYTES_MAX));
+      var signed =
+          SignedPoint.parseFrom(vaults.read(ObjectName.ofKey(epoch), ObjectName.POINT_BYTES_MAX));
       known = EpochKey.parseFrom(signed.getPoint()).getKeysList();
       keys.put(epoch, known);
     }
