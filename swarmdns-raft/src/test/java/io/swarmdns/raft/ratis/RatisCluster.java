@@ -16,14 +16,12 @@ import io.swarmdns.raft.ratis.RatisLogOptions.Timing;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.time.Poll;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.reflect.Field;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -314,33 +312,42 @@ final class RatisCluster implements LogCluster, AutoCloseable {
     }
   }
 
+  /// Copies the files of a running node. The copy is repeated if the node has renamed a file
+  /// meanwhile, as it does with its open segment after an election: no crash loses that file.
   static void copy(Path from, Path to) throws IOException {
-    Files.walkFileTree(
-        from,
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult preVisitDirectory(Path dir, BasicFileAttributes attributes)
-              throws IOException {
-            Files.createDirectories(to.resolve(from.relativize(dir).toString()));
-            return FileVisitResult.CONTINUE;
-          }
+    while (!tryCopy(from, to)) {
+      if (Files.exists(to)) {
+        delete(to);
+      }
+    }
+  }
 
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-              throws IOException {
-            try {
-              Files.copy(file, to.resolve(from.relativize(file).toString()));
-            } catch (NoSuchFileException _) {
-              // The running node has renamed the file.
-            }
-            return FileVisitResult.CONTINUE;
-          }
+  private static boolean tryCopy(Path from, Path to) throws IOException {
+    if (!Files.isDirectory(from)) {
+      throw new NoSuchFileException(from.toString());
+    }
+    try {
+      var paths = list(from);
+      for (var path : paths) {
+        var target = to.resolve(from.relativize(path).toString());
+        if (Files.isDirectory(path)) {
+          Files.createDirectories(target);
+        } else {
+          Files.copy(path, target);
+        }
+      }
+      return paths.equals(list(from));
+    } catch (NoSuchFileException _) {
+      return false;
+    }
+  }
 
-          @Override
-          public FileVisitResult visitFileFailed(Path file, IOException failure) {
-            return FileVisitResult.CONTINUE;
-          }
-        });
+  private static List<Path> list(Path root) throws IOException {
+    try (var paths = Files.walk(root)) {
+      return paths.sorted().toList();
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
   }
 
   static void delete(Path root) throws IOException {
