@@ -204,7 +204,7 @@ public final class BackupVerifier {
     for (var name : vault.list(StoredKey.PREFIX)) {
       try {
         byte[] bytes = vault.read(name, ObjectName.POINT_BYTES_MAX);
-        if (!ClusterClaims.isForeign(name, bytes, signer)) {
+        if (!ObjectOwner.isForeign(name, bytes, signer)) {
           var _ = Epoch.check(name, bytes, signer);
         }
       } catch (IOException | IllegalArgumentException e) {

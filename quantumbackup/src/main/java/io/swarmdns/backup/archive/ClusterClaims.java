@@ -7,7 +7,6 @@ import io.swarmdns.proto.BackupPoint;
 import io.swarmdns.proto.EpochKey;
 import io.swarmdns.proto.JournalSegment;
 import io.swarmdns.proto.SignedPoint;
-import io.swarmdns.proto.SignerKeys;
 import java.util.Optional;
 
 /// Reads the cluster ID in restore points, journal segments and epoch keys. The ID is only a claim,
@@ -33,13 +32,5 @@ final class ClusterClaims {
     } catch (InvalidProtocolBufferException _) {
       return Optional.empty();
     }
-  }
-
-  /// Returns whether a restore may skip an object as another cluster's. This is stricter than
-  /// [StoredContents#isForeign], because damage in a malformed object may include the cluster ID.
-  static boolean isForeign(ObjectName name, byte[] bytes, SignerKeys signer) {
-    return name.hash().isEmpty()
-        && StoredContents.isForeign(name, bytes, signer)
-        && of(name, bytes).isPresent();
   }
 }

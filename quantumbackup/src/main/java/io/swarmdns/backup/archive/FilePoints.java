@@ -124,7 +124,7 @@ public final class FilePoints {
   static Optional<BackupPoint> read(Vault vault, ObjectName name, SignerKeys signer)
       throws IOException {
     byte[] bytes = vault.read(name, ObjectName.POINT_BYTES_MAX);
-    return ClusterClaims.isForeign(name, bytes, signer)
+    return ObjectOwner.isForeign(name, bytes, signer)
         ? Optional.empty()
         : Optional.of(check(name, bytes, signer));
   }

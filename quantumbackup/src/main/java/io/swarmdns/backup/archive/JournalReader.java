@@ -137,7 +137,7 @@ public record JournalReader(Vault vault, List<ObjectName> segments, SignerKeys s
     try {
       return Optional.of(Journal.check(name, bytes, signer));
     } catch (IOException e) {
-      if (ClusterClaims.isForeign(name, bytes, signer)) {
+      if (ObjectOwner.isForeign(name, bytes, signer)) {
         return Optional.empty();
       }
       throw e;

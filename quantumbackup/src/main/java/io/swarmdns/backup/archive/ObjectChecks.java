@@ -24,6 +24,6 @@ public record ObjectChecks(SignerKeys signer) implements JoinedVault.Check {
   @Internal
   @Override
   public boolean isForeign(ObjectName name, byte[] bytes) {
-    return ClusterClaims.isForeign(name, bytes, signer);
+    return ObjectOwner.isForeign(name, bytes, signer);
   }
 }

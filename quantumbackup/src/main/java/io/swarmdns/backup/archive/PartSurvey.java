@@ -126,7 +126,7 @@ final class PartSurvey {
   }
 
   private void correct(ByteString claimed, ObjectName name, byte[] bytes, SignerKeys signer) {
-    if (!claimed.equals(signer.getSwarm()) && !ClusterClaims.isForeign(name, bytes, signer)) {
+    if (!claimed.equals(signer.getSwarm()) && !ObjectOwner.isForeign(name, bytes, signer)) {
       clusters.remove(claimed);
       clusters.add(signer.getSwarm());
     }

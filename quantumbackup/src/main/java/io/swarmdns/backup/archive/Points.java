@@ -135,7 +135,7 @@ public final class Points {
       }
       try {
         byte[] bytes = vault.read(name, ObjectName.POINT_BYTES_MAX);
-        if (!ClusterClaims.isForeign(name, bytes, signer)) {
+        if (!ObjectOwner.isForeign(name, bytes, signer)) {
           points.add(check(name, bytes, signer));
         }
       } catch (IOException e) {

@@ -38,21 +38,6 @@ public final class StoredContents implements Contents {
     }
   }
 
-  /// Returns whether a signed object that fails verification belongs to another cluster. The object
-  /// may be truncated. An object of this cluster whose only damage is in the cluster ID does not
-  /// count.
-  @Internal
-  public static boolean isForeign(ObjectName name, byte[] bytes, SignerKeys signer) {
-    var own = signer.getSwarm();
-    var offset = offsetOfClusterId(name, bytes, own.size());
-    if (offset.isEmpty() || ByteString.copyFrom(bytes, offset.getAsInt(), own.size()).equals(own)) {
-      return false;
-    }
-    byte[] corrected = bytes.clone();
-    own.copyTo(corrected, offset.getAsInt());
-    return !new ObjectChecks(signer).isGood(name, corrected);
-  }
-
   /// Returns whether a signed object claims to belong to a cluster. The object may be truncated.
   @Internal
   public static boolean claims(ObjectName name, byte[] bytes, ByteString cluster) {
@@ -62,7 +47,7 @@ public final class StoredContents implements Contents {
 
   /// The cluster ID is the first field of an epoch key, and follows the format in the other signed
   /// objects.
-  private static OptionalInt offsetOfClusterId(ObjectName name, byte[] bytes, int length) {
+  static OptionalInt offsetOfClusterId(ObjectName name, byte[] bytes, int length) {
     var in = CodedInputStream.newInstance(bytes);
     try {
       if (in.readTag() != tag(SignedPoint.POINT_FIELD_NUMBER)) {

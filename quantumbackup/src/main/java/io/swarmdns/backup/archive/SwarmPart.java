@@ -82,7 +82,7 @@ public final class SwarmPart {
 
   private static boolean has(Vault vault, SignerKeys signer) throws IOException {
     for (var name : vault.list(ObjectName.POINTS)) {
-      if (!ClusterClaims.isForeign(name, read(vault, name), signer)) {
+      if (!ObjectOwner.isForeign(name, read(vault, name), signer)) {
         return true;
       }
     }

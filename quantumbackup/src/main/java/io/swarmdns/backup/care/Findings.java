@@ -9,13 +9,14 @@ import io.swarmdns.backup.vault.RestorePoint;
 import io.swarmdns.proto.Lineage;
 import io.swarmdns.proto.SignerKeys;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /// The verdicts on all objects of a vault, from one inspection.
 final class Findings implements Inventory {
@@ -35,7 +36,9 @@ final class Findings implements Inventory {
     this.signer = signer;
     this.verdicts = verdicts;
     this.listed = listed;
-    isShared = !withVerdict(Verdict.Foreign.class).isEmpty();
+    isShared =
+        !withVerdict(Verdict.Foreign.class).isEmpty()
+            || !withVerdict(Verdict.Unattributed.class).isEmpty();
     hasUnknownPoints = defective().stream().anyMatch(ObjectName::isPoint);
   }
 
@@ -58,11 +61,23 @@ final class Findings implements Inventory {
     return verdicts.keySet().stream().filter(name -> type.isInstance(verdicts.get(name))).toList();
   }
 
-  /// Returns the damaged and the unreadable objects.
+  /// Returns the objects that a restore can neither use nor skip.
   List<ObjectName> defective() {
-    return Stream.concat(
-            withVerdict(Verdict.Damaged.class).stream(),
-            withVerdict(Verdict.Unreadable.class).stream())
+    var names = new ArrayList<>(withVerdict(Verdict.Damaged.class));
+    names.addAll(withVerdict(Verdict.Unattributed.class));
+    names.addAll(withVerdict(Verdict.Unreadable.class));
+    return names;
+  }
+
+  /// See [VaultVerifier.Report].
+  List<ObjectName> strayPoints() {
+    if (!isShared) {
+      return List.of();
+    }
+    var owners = new HashSet<String>();
+    signedPoints().keySet().forEach(point -> owners.add(point.owner()));
+    return defective().stream()
+        .filter(name -> name.isPoint() && !name.isOfFiles() && !owners.contains(name.owner()))
         .toList();
   }
 

@@ -178,6 +178,8 @@ final class LossAnalysis {
           case null -> "is missing";
           case Verdict.Damaged _ -> "is damaged";
           case Verdict.Foreign _ -> "belongs to another cluster";
+          case Verdict.Unattributed _ ->
+              "is damaged, and may belong to another cluster (repair or delete it by hand)";
           case Verdict.Unreadable(var error) -> "cannot be read (" + error + ")";
           case Verdict.Data _, Verdict.Point _, Verdict.Segment _ -> "cannot be read";
         };

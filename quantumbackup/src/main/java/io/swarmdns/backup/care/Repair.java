@@ -186,7 +186,9 @@ final class Repair {
       return isComplete;
     }
     boolean isProtected =
-        verdict instanceof Verdict.Foreign || verdict instanceof Verdict.Unreadable;
+        verdict instanceof Verdict.Foreign
+            || verdict instanceof Verdict.Unattributed
+            || verdict instanceof Verdict.Unreadable;
     if (isProtected || failures.containsKey(name)) {
       return false;
     }

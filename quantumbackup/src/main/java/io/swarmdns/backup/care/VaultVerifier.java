@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 /// thread-safe.
 ///
 /// A damaged object stays in place until a verified copy replaces it, so that a restore notices the
-/// damage. Unreadable objects and foreign objects are never overwritten.
+/// damage. Unreadable objects, and objects that may be foreign, are never overwritten.
 @Internal
 public final class VaultVerifier {
   private final OwnVault vault;
@@ -56,10 +56,11 @@ public final class VaultVerifier {
   /// @param unreadable the number of objects that could not be read
   /// @param stored the objects that were copied from other vaults
   /// @param losses the backups that this vault alone cannot restore, newest first
+  /// @param strayPoints in a shared vault, the defective restore points of the placement groups for
+  ///   which this cluster has signed none. Each stops a restore, even after a new backup
   /// @param gaps the intact backups whose journals end before their successors
   /// @param retained the backups of all vaults that the policy keeps
   /// @param expired the other backups of all vaults
-
   public record Report(
       int objects,
       long bytes,
@@ -67,6 +68,7 @@ public final class VaultVerifier {
       int unreadable,
       List<ObjectName> stored,
       List<Loss> losses,
+      List<ObjectName> strayPoints,
       List<ObjectName> gaps,
       List<RestorePoint> retained,
       List<ObjectName> expired,
@@ -143,6 +145,7 @@ public final class VaultVerifier {
         findings.withVerdict(Verdict.Unreadable.class).size(),
         List.copyOf(repair.stored()),
         analysis.losses(),
+        findings.strayPoints(),
         analysis.gaps(),
         retained.stream().map(name -> Objects.requireNonNull(points.get(name)).metadata()).toList(),
         expired,

@@ -1,6 +1,7 @@
 package io.swarmdns.backup.care;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.backup.archive.ObjectOwner;
 import io.swarmdns.backup.archive.StoredContents;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.RestorePoint;
@@ -38,6 +39,9 @@ sealed interface Verdict {
   /// The object belongs to another cluster.
   record Foreign() implements Verdict {}
 
+  /// The object is damaged, and may belong to another cluster. See [ObjectOwner#UNCERTAIN].
+  record Unattributed() implements Verdict {}
+
   /// Verifies the complete content of an object.
   static Verdict of(ObjectName name, byte[] bytes, SignerKeys signer) {
     try {
@@ -49,9 +53,11 @@ sealed interface Verdict {
           ? new Segment(new StoredContents().keyOfJournal(bytes))
           : new Data();
     } catch (IOException _) {
-      return name.hash().isEmpty() && StoredContents.isForeign(name, bytes, signer)
-          ? new Foreign()
-          : new Damaged();
+      return switch (ObjectOwner.of(name, bytes, signer)) {
+        case OWN -> new Damaged();
+        case FOREIGN -> new Foreign();
+        case UNCERTAIN -> new Unattributed();
+      };
     }
   }
 
@@ -74,7 +80,7 @@ sealed interface Verdict {
     return switch (this) {
       case Point point -> point.metadata.objects();
       case Segment segment -> List.of(segment.key);
-      case Data _, Damaged _, Unreadable _, Foreign _ -> List.of();
+      case Data _, Damaged _, Unreadable _, Foreign _, Unattributed _ -> List.of();
     };
   }
 }

@@ -34,7 +34,7 @@ class SavedSwarmTest {
   private final BackupIdentity bob = BackupIdentity.create(first.keys(), random);
 
   private static PointSigner signer(int number) {
-    var cluster = ByteString.copyFromUtf8("sixteen bytes..." + number).substring(1);
+    var cluster = ByteString.copyFromUtf8(Integer.toString(number).repeat(16));
     return new PointSigner(cluster, new byte[] {(byte) number});
   }
 

@@ -31,6 +31,7 @@ import java.nio.file.attribute.FileTime;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,8 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The vault has three daily backups, each with two journal segments. Only the last two are
 /// retained.
@@ -264,13 +267,54 @@ class VaultVerifierTest {
   void theObjectsOfAnotherClusterAreNeitherChangedNorReported() throws Exception {
     var foreignPoint = ObjectName.ofPoint(0, NOW - 9 * DAY);
     save(OTHER, foreignPoint, 1, ByteString.EMPTY);
-    Files.write(file(foreignPoint), Arrays.copyOf(Files.readAllBytes(file(foreignPoint)), 100));
     var foreign = copy.lacking(vault.list(""));
 
     assertEquals(List.of(), lost(Step.READ_ALL, Step.PRUNE));
 
     assertEquals(List.of(), vault.lacking(foreign));
     assertFalse(vault.has(EXPIRED));
+  }
+
+  @Test
+  void aTruncatedObjectOfAnotherClusterIsReportedButNeitherReplacedNorDeleted() throws Exception {
+    var scratch = new DirectoryVault(home.resolve("other"));
+    var epoch = Epoch.begin(scratch, OTHER, List.of(ALICE), RANDOM);
+    for (long after : List.of(10L, 15L)) {
+      var entries = List.of(JournalEntry.newBuilder().setIndex(after + 1).build());
+      var name =
+          Journal.add(
+              scratch, epoch, new Journal.Range(0, 1, after, after + 1), entries, OTHER, RANDOM);
+      Files.write(file(name), Arrays.copyOf(scratch.read(name, ObjectName.POINT_BYTES_MAX), 100));
+      Files.setLastModifiedTime(file(name), FileTime.from(Instant.ofEpochSecond(NOW - 3 * DAY)));
+    }
+
+    var report = run(Map.of("copy", copy), Step.READ_ALL, Step.PRUNE);
+
+    assertEquals(List.of(NEWEST), report.losses().stream().map(Loss::point).toList());
+    assertFalse(vault.has(EXPIRED));
+    assertEquals(100, Files.size(file(segment(10))));
+    assertEquals(100, Files.size(file(segment(15))));
+  }
+
+  /// The cluster ID of a restore point starts at offset 7.
+  @ParameterizedTest
+  @CsvSource({"1, false, true", "1, true, true", "16, true, false"})
+  void anOwnPointWithDamageInAndAfterItsClusterIdIsNeverSkipped(
+      int flippedIdBytes, boolean isTruncated, boolean isRepaired) throws Exception {
+    for (int i = 0; i < flippedIdBytes; i++) {
+      flip(NEWEST, 7 + i);
+    }
+    flip(NEWEST, (int) Files.size(file(NEWEST)) - 1);
+    if (isTruncated) {
+      Files.write(file(NEWEST), Arrays.copyOf(Files.readAllBytes(file(NEWEST)), 100));
+    }
+
+    var refused = new ArrayList<String>();
+    Points.signedBy(SIGNER.keys(), vault, refused);
+
+    assertEquals(1, refused.size());
+    assertEquals(List.of(NEWEST), lost());
+    assertEquals(isRepaired, run(Map.of("copy", copy)).losses().isEmpty());
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.swarmdns.cluster.backup.vault;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.backup.archive.ObjectOwner;
 import io.swarmdns.backup.archive.StoredContents;
 import io.swarmdns.backup.keys.Recipient;
 import io.swarmdns.backup.vault.ObjectName;
@@ -120,7 +121,7 @@ public final class BackupHistoryReader {
     return settings
         .backups()
         .backupSigner()
-        .filter(signer -> StoredContents.isForeign(point, signed, signer))
+        .filter(signer -> ObjectOwner.isForeign(point, signed, signer))
         .isPresent();
   }
 

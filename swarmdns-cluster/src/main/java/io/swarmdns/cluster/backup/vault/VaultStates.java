@@ -8,6 +8,7 @@ import io.swarmdns.backup.vault.RetentionPolicy;
 import io.swarmdns.proto.VaultState;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
@@ -29,10 +30,11 @@ final class VaultStates {
       ExpectedBackups expected,
       Optional<RetentionPolicy> policy) {
     var losses = new ArrayList<>(report.losses());
-    losses.sort(Comparator.comparing(loss -> !expected.newest().containsKey(loss.point())));
+    var newest = new HashSet<>(expected.newest().keySet());
+    newest.addAll(report.strayPoints());
+    losses.sort(Comparator.comparing(loss -> !newest.contains(loss.point())));
     var next = last.toBuilder().clearLost().clearCause().clearGaps().clearRenewals().clearFailure();
-    next.setNewestLost(
-        !losses.isEmpty() && expected.newest().containsKey(losses.getFirst().point()));
+    next.setNewestLost(!losses.isEmpty() && newest.contains(losses.getFirst().point()));
     losses.stream().limit(POINTS_MAX).forEach(loss -> next.addLost(loss.point().text()));
     report.gaps().stream().limit(POINTS_MAX).forEach(point -> next.addGaps(point.text()));
     for (var loss : losses) {

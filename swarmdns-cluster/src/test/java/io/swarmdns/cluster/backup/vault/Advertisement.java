@@ -3,7 +3,7 @@ package io.swarmdns.cluster.backup.vault;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.swarmdns.backup.archive.ObjectChecks;
-import io.swarmdns.backup.archive.StoredContents;
+import io.swarmdns.backup.archive.ObjectOwner;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.proto.KeptBackup;
 import java.io.IOException;
@@ -35,7 +35,7 @@ record Advertisement(NavigableMap<ObjectName, KeptBackup> kept) {
     names.sort(Comparator.comparingLong(ObjectName::sequence).reversed());
     var kept = new TreeMap<ObjectName, KeptBackup>();
     for (var name : names) {
-      if (!StoredContents.isForeign(
+      if (!ObjectOwner.isForeign(
           name, vaults.read(name, ObjectName.POINT_BYTES_MAX), cluster.keys)) {
         kept.put(name, history.getBackups(kept.size()));
       }
