@@ -105,39 +105,60 @@ final class LossAnalysis {
       Branch branch,
       SortedSet<ObjectName> journal) {
     var name = point.metadata().name();
+    long reached = reachableIndex(point, journal);
+    long end = next.map(later -> later.metadata().index()).orElse(Long.MAX_VALUE);
+    boolean isNewest = next.isEmpty();
+    boolean isSuccessorKept = !isNewest && next.get().previous().equals(point.hash());
+    // The journal after a pruned successor is not needed, unless it continues this backup directly.
+    boolean needsWholeJournal = isNewest || isSuccessorKept;
+
+    var defects = new LinkedHashSet<ObjectName>();
+    boolean hasSegmentAfterHole = false;
+    for (var segment : segmentsBetween(reached, end, journal)) {
+      boolean isNeeded = needsWholeJournal || after(segment) <= reached;
+      if (isNeeded && !findings.isUsable(segment)) {
+        defects.addAll(defectsOf(segment));
+      }
+      // A segment that spans the successor may have been saved for that backup alone.
+      if (isSuccessorKept && last(segment) <= end) {
+        hasSegmentAfterHole = true;
+      }
+    }
+    if (isNewest) {
+      defects.addAll(branch.unreadable());
+    }
+
+    boolean lacksSavedEntries = reached < newest.getOrDefault(name, 0L);
+    if (!defects.isEmpty()) {
+      lose(name, List.copyOf(defects));
+    } else if (hasSegmentAfterHole || lacksSavedEntries) {
+      String cause = "the journal after log index " + reached + " is missing";
+      losses.put(name, new Loss(name, List.of(cause), true));
+    } else if (isSuccessorKept && reached < end) {
+      gaps.add(name);
+    }
+  }
+
+  /// Returns the log index up to which usable segments continue a restore point without a hole.
+  private long reachableIndex(Verdict.Point point, SortedSet<ObjectName> journal) {
     long reached = point.metadata().index();
     for (var segment : journal) {
       if (after(segment) <= reached && findings.isUsable(segment)) {
         reached = Math.max(reached, last(segment));
       }
     }
-    long end = next.map(later -> later.metadata().index()).orElse(Long.MAX_VALUE);
-    boolean isSuccessorKept =
-        next.filter(later -> later.previous().equals(point.hash())).isPresent();
-    long saved = newest.getOrDefault(name, 0L);
-    var defects = new LinkedHashSet<ObjectName>();
-    boolean hasHole = false;
-    for (var segment : journal) {
-      boolean isBeyond = reached < end && after(segment) < end && last(segment) > reached;
-      boolean isNeeded = after(segment) <= reached || isSuccessorKept || next.isEmpty();
-      if (isBeyond && isNeeded && !findings.isUsable(segment)) {
-        defects.addAll(defectsOf(segment));
-      }
-      // A segment that spans the successor may have been saved for that backup alone.
-      hasHole |= isBeyond && isSuccessorKept && last(segment) <= end;
+    return reached;
+  }
+
+  /// Returns the segments that have entries above index `start`, and at or below index `end`.
+  private static List<ObjectName> segmentsBetween(
+      long start, long end, SortedSet<ObjectName> journal) {
+    if (start >= end) {
+      return List.of();
     }
-    if (next.isEmpty()) {
-      defects.addAll(branch.unreadable());
-    }
-    if (!defects.isEmpty()) {
-      lose(name, List.copyOf(defects));
-    } else if (hasHole || reached < saved) {
-      losses.put(
-          name,
-          new Loss(name, List.of("the journal after log index " + reached + " is missing"), true));
-    } else if (isSuccessorKept && reached < end) {
-      gaps.add(name);
-    }
+    return journal.stream()
+        .filter(segment -> last(segment) > start && after(segment) < end)
+        .toList();
   }
 
   private static long after(ObjectName segment) {

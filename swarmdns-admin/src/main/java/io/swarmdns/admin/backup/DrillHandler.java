@@ -11,6 +11,7 @@ import io.swarmdns.cluster.backup.drill.DrillKeys;
 import io.swarmdns.cluster.backup.drill.DrillProcess;
 import io.swarmdns.cluster.backup.vault.ExternalVaults;
 import io.swarmdns.cluster.backup.vault.ReachableVaults;
+import io.swarmdns.cluster.backup.vault.StoredCauses;
 import io.swarmdns.proto.BackupDrill;
 import io.swarmdns.proto.DrillRequest;
 import io.swarmdns.proto.SavedZoneEpochs;
@@ -77,9 +78,7 @@ public final class DrillHandler {
     var outcome =
         request.getFailure().isBlank()
             ? run(request)
-            : BackupDrill.newBuilder()
-                .setFailure(
-                    io.swarmdns.cluster.backup.drill.BackupDrill.shorten(request.getFailure()));
+            : BackupDrill.newBuilder().setFailure(StoredCauses.shorten(request.getFailure()));
     outcome.setTimeMillis(context.clock().millis()).setNode(context.node());
     boolean good = outcome.getFailure().isEmpty() && outcome.getDifferingCount() == 0;
     var last = context.clusterSettings().get(Kind.BACKUP_DRILL, Settings.SINGLETON);

@@ -4,6 +4,7 @@ import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.cluster.backup.vault.ExternalVaults;
+import io.swarmdns.cluster.backup.vault.StoredCauses;
 import io.swarmdns.proto.BackupDrillOrBuilder;
 import io.swarmdns.proto.DrillOrder;
 import io.swarmdns.proto.DrilledGroup;
@@ -34,9 +35,6 @@ public record BackupDrill(
     ExternalVaults external,
     Duration lagMax) {
 
-  /// Limits each cause, because the settings keep hundreds of drills.
-  private static final int CAUSE_LENGTH_MAX = 500;
-
   /// Restores placement groups, normally in a separate process.
   @FunctionalInterface
   public interface Restorer {
@@ -62,12 +60,6 @@ public record BackupDrill(
         !outcome.getFailure().isEmpty()
             && !before.placedZones().equals(cluster.get().placedZones());
     return mayBeTransient ? attempt(cluster, order, restorer) : outcome;
-  }
-
-  /// Shortens the cause of a failure to one line that can be stored.
-  public static String shorten(String cause) {
-    String line = cause.strip().replaceAll("\\s+", " ");
-    return line.length() > CAUSE_LENGTH_MAX ? line.substring(0, CAUSE_LENGTH_MAX) + " ..." : line;
   }
 
   private io.swarmdns.proto.BackupDrill attempt(
@@ -123,6 +115,6 @@ public record BackupDrill(
     if (result.getFailure().isEmpty() && result.getDifferingCount() > 0) {
       return "the restored data differs for placement groups " + result.getDifferingList();
     }
-    return shorten(result.getFailure());
+    return StoredCauses.shorten(result.getFailure());
   }
 }
