@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -37,8 +38,8 @@ class DeletedZoneExpiryTest {
               .formatted(NOW - Duration.ofDays(300).toMillis()),
           "level13",
           "key {kind: FEATURE_LEVEL} feature_level: 13",
-          "verified",
-          "key {kind: VAULT_STATE name: 'n2'} vault_state {holder: 'n2' read_millis: 1}",
+          "node",
+          "key {kind: NODE name: 'n2'} node {role: PRIMARY}",
           "failing",
           "key {kind: UNSAVED_GROUP name: '0'} unsaved_group {why: 'disk full'}");
 
@@ -62,8 +63,9 @@ class DeletedZoneExpiryTest {
     "pool,   32,  recipient,               false",
     "keys,   131, recipient saved,         false",
     "keys,   132, recipient saved,         true",
-    "keys,   132, recipient saved level13, false",
-    "keys,   132, saved level13 verified,  true",
+    "keys,   132, saved node,              true",
+    "keys,   132, saved node level13,      false",
+    "keys,   32,  node level13,            true",
     "keys,   331, recipient saved outdated, false",
     "keys,   332, recipient saved outdated, true",
     "keys,   132, recipient saved failing, false"
@@ -77,7 +79,51 @@ class DeletedZoneExpiryTest {
     }
 
     assertEquals(
-        expires ? List.of(setting) : List.of(), expiry.settings(Settings.of(all), BACKUPS_KEPT));
+        expires ? List.of(setting) : List.of(),
+        expiry.settings(Settings.of(all), BACKUPS_KEPT, List.of()));
+  }
+
+  /// The vault of node `n2` is always verified. The other vault is called `other`.
+  @ParameterizedTest
+  @CsvSource({
+    // kind of the other vault, its recorded state, expires
+    "external, ,                              false",
+    "external, failure: \"unreachable\",      false",
+    "external, verified: true,                false",
+    "external, verified: true read_millis: 1, true",
+    "PRIMARY,  ,                              false",
+    "BACKUP,   read_millis: 1,                false",
+    "BACKUP,   verified: true read_millis: 1, true",
+    "WITNESS,  ,                              true",
+    "removed,  ,                              true",
+    "removed,  failure: \"unreachable\",      true"
+  })
+  void everyConfiguredVaultMustHaveBeenVerified(
+      String kind, @Nullable String state, boolean expires) throws Exception {
+    var keys = retained("keys", 132);
+    var all = new ArrayList<>(List.of(keys, setting("saved"), setting("level13"), setting("node")));
+    all.add(vaultState("n2", "verified: true read_millis: 1"));
+    if (state != null) {
+      all.add(vaultState("other", state));
+    }
+    var external = new ArrayList<String>();
+    if (kind.equals("external")) {
+      external.add("other");
+    } else if (!kind.equals("removed")) {
+      String node = "key {kind: NODE name: 'other'} node {role: %s}".formatted(kind);
+      all.add(TextFormat.parse(node, Setting.class));
+    }
+
+    assertEquals(
+        expires ? List.of(keys) : List.of(),
+        expiry.settings(Settings.of(all), BACKUPS_KEPT, external));
+  }
+
+  private static Setting vaultState(String holder, String fields) throws TextFormat.ParseException {
+    return TextFormat.parse(
+        "key {kind: VAULT_STATE name: '%s'} vault_state {holder: '%s' %s}"
+            .formatted(holder, holder, fields),
+        Setting.class);
   }
 
   @ParameterizedTest
@@ -85,7 +131,8 @@ class DeletedZoneExpiryTest {
   void theRetentionOfADeletedZonesSettingStartsOnce(String name, boolean starts) throws Exception {
     var unstamped = setting(name);
 
-    assertEquals(List.of(), expiry.settings(Settings.of(List.of(unstamped)), BACKUPS_KEPT));
+    assertEquals(
+        List.of(), expiry.settings(Settings.of(List.of(unstamped)), BACKUPS_KEPT, List.of()));
     assertEquals(starts ? retained(name, 0) : unstamped, expiry.stamped(unstamped));
     assertEquals(retained(name, 5), expiry.stamped(retained(name, 5)));
   }

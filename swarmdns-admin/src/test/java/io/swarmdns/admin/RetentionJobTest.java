@@ -76,7 +76,8 @@ class RetentionJobTest {
             n1.context.groups(),
             clock,
             new SecureRandom(),
-            () -> backupsKept.get());
+            () -> backupsKept.get(),
+            List.of());
     startJob();
   }
 
@@ -176,7 +177,11 @@ class RetentionJobTest {
       int days, boolean hasBackups, String remains) throws Exception {
     if (hasBackups) {
       set("key {kind: SAVED_GROUP name: '0'} saved_group {}");
-      set("key {kind: VAULT_STATE name: 'n1'} vault_state {holder: 'n1' read_millis: 1}");
+      for (String vault : List.of("n1", "n2")) {
+        set(
+            "key {kind: VAULT_STATE name: '%s'} vault_state {holder: '%s' verified: true read_millis: 1}"
+                .formatted(vault, vault));
+      }
     }
     deleteZones();
     age(days);

@@ -7,6 +7,7 @@ import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.DeletedZone;
 import io.swarmdns.authority.state.DeletedZoneStore;
 import io.swarmdns.authority.state.GroupContents;
+import io.swarmdns.proto.Role;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
@@ -14,6 +15,7 @@ import io.swarmdns.proto.SteeringSetting;
 import io.swarmdns.proto.VaultState;
 import io.swarmdns.system.TrustedTime;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -56,11 +58,13 @@ public record DeletedZoneExpiry(RetentionTime time, TrustedTime now) {
   /// Returns the settings that neither an undelete nor a retained backup can need.
   ///
   /// @param backupsKept the longest time for which a vault keeps a backup
-  public List<Setting> settings(Settings cluster, Duration backupsKept) {
+  /// @param externalVaults the names of the external vaults that are configured now
+  public List<Setting> settings(
+      Settings cluster, Duration backupsKept, List<String> externalVaults) {
     if (!cluster.backups().unsaved().isEmpty()) {
       return List.of(); // The newest backup is kept at any age, and may still have the zones.
     }
-    if (areBackupsUnknown(cluster)) {
+    if (areBackupsUnknown(cluster, externalVaults)) {
       return List.of();
     }
     var margin =
@@ -84,12 +88,28 @@ public record DeletedZoneExpiry(RetentionTime time, TrustedTime now) {
         .toList();
   }
 
-  /// The retained backups are unknown until the first vault has been verified.
-  private static boolean areBackupsUnknown(Settings cluster) {
-    var states = cluster.backups().vaultStates().values();
-    return cluster.featureLevel() >= FeatureLevel.VAULT_STATES
-        && !cluster.backups().savedGroups().isEmpty()
-        && states.stream().allMatch(state -> state.getReadMillis() == 0);
+  /// The retained backups are unknown until the vault of every node and every external vault has
+  /// been verified. Former nodes and vaults do not count.
+  private static boolean areBackupsUnknown(Settings cluster, List<String> externalVaults) {
+    if (cluster.featureLevel() < FeatureLevel.VAULT_STATES
+        || cluster.backups().savedGroups().isEmpty()) {
+      return false; // No vault records its state.
+    }
+    var vaults = new ArrayList<>(externalVaults);
+    for (var node : cluster.nodes().entrySet()) {
+      if (node.getValue().getRole() != Role.WITNESS) {
+        vaults.add(node.getKey());
+      }
+    }
+    var states = cluster.backups().vaultStates();
+    for (String vault : vaults) {
+      var state = states.getOrDefault(vault, VaultState.getDefaultInstance());
+      // A node takes its first read time from an earlier release, which has not dated the backups.
+      if (!state.getVerified() || state.getReadMillis() == 0) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static boolean isRetained(Setting setting) {

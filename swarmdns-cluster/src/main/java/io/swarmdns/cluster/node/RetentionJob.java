@@ -46,6 +46,7 @@ public final class RetentionJob {
   private final ClockMonitor clock;
   private final SecureRandom random;
   private final Supplier<Duration> backupsKept;
+  private final List<String> externalVaults;
   private final String author;
   private final AtomicBoolean isSweepDue = new AtomicBoolean();
   private final AtomicBoolean hasDeletions = new AtomicBoolean();
@@ -54,18 +55,21 @@ public final class RetentionJob {
 
   /// @param groups returns a placement group by number, or empty if this node does not hold it
   /// @param backupsKept supplies the longest time for which a vault keeps a backup
+  /// @param externalVaults the names of the external vaults in this node's configuration
   public RetentionJob(
       String node,
       GroupContext root,
       IntFunction<Optional<GroupContext>> groups,
       ClockMonitor clock,
       SecureRandom random,
-      Supplier<Duration> backupsKept) {
+      Supplier<Duration> backupsKept,
+      List<String> externalVaults) {
     this.root = root;
     this.groups = groups;
     this.clock = clock;
     this.random = random;
     this.backupsKept = backupsKept;
+    this.externalVaults = List.copyOf(externalVaults);
     author = "node " + node;
   }
 
@@ -161,7 +165,7 @@ public final class RetentionJob {
             "corrected the times of {} settings that a wrong clock had dated in the future",
             corrected);
       }
-      expireSettings(expiry.settings(cluster(), backupsKept.get()));
+      expireSettings(expiry.settings(cluster(), backupsKept.get(), externalVaults));
     }
   }
 

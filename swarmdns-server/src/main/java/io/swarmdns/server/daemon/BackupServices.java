@@ -91,7 +91,8 @@ final class BackupServices {
             cluster.groups(),
             cluster.clock(),
             cluster.random(),
-            maintenance::longestRetention);
+            maintenance::longestRetention,
+            holders.externalNames());
     retention.start(cluster.timer(), cluster.workers());
     return new ClusterVaults(cluster, vault, holders);
   }

@@ -139,9 +139,9 @@ public final class VaultMaintenance {
   void poll() {
     var settings = node.settings().get();
     var signer = node.signer().get();
-    if (settings.nodes().isEmpty()
-        || signer.isEmpty()
-        || !(isLocal() || node.isLeader().getAsBoolean())) {
+    boolean isReady = !settings.nodes().isEmpty() && signer.isPresent();
+    boolean isAssigned = isLocal() || node.isLeader().getAsBoolean();
+    if (!isReady || !isAssigned) {
       isResponsible = false;
       monitor.succeeded();
       return;
@@ -156,30 +156,41 @@ public final class VaultMaintenance {
         node.clock()
             .trustedTime()
             .flatMap(time -> BackupExpiry.policy(options.retention(), time, settings));
-    boolean isDue =
-        now >= nextRunMillis
-            || ((now >= earliestRunMillis || state.getNewestLost())
-                && expected.differsFrom(checked))
-            || policy
-                .filter(it ->
-                    it.ages().nowSeconds() - lastRunSeconds > EXTERNAL_PRUNE_INTERVAL.toSeconds())
-                .isPresent();
-    if (isResponsible && isDue) {
+    if (isResponsible && isDue(now, expected, policy)) {
       var before = state;
       hasRun = true;
       checked = expected;
       policy.ifPresent(it -> lastRunSeconds = it.ages().nowSeconds());
       run(() -> verify(signer.get(), expected, policy));
-      // A new loss may be transient, for example while a journal is being copied.
-      boolean retries =
-          monitor.isFailing()
-              || !state.getFailure().isEmpty()
-              || state.getNewestLost()
-              || !state.getLostList().equals(before.getLostList())
-              || !state.getGapsList().equals(before.getGapsList());
       earliestRunMillis = now + INTERVAL_MIN.toMillis();
-      nextRunMillis = retries ? earliestRunMillis : now + interval().toMillis();
+      nextRunMillis = needsEarlyRetry(before) ? earliestRunMillis : now + interval().toMillis();
     }
+  }
+
+  private boolean isDue(
+      long nowMillis, ExpectedBackups expected, Optional<RetentionPolicy> policy) {
+    if (nowMillis >= nextRunMillis || hasTimeJumped(policy)) {
+      return true;
+    }
+    // A new backup can end a critical problem, so its verification does not wait in that case.
+    boolean mayRunEarly = nowMillis >= earliestRunMillis || state.getNewestLost();
+    return mayRunEarly && expected.differsFrom(checked);
+  }
+
+  private boolean hasTimeJumped(Optional<RetentionPolicy> policy) {
+    if (policy.isEmpty()) {
+      return false;
+    }
+    long elapsedSeconds = policy.get().ages().nowSeconds() - lastRunSeconds;
+    return elapsedSeconds > EXTERNAL_PRUNE_INTERVAL.toSeconds();
+  }
+
+  /// A new loss may be transient, for example while a journal is being copied.
+  private boolean needsEarlyRetry(VaultState before) {
+    boolean hasFailed = monitor.isFailing() || !state.getFailure().isEmpty();
+    boolean haveLossesChanged = !state.getLostList().equals(before.getLostList());
+    boolean haveGapsChanged = !state.getGapsList().equals(before.getGapsList());
+    return hasFailed || state.getNewestLost() || haveLossesChanged || haveGapsChanged;
   }
 
   /// Records a failure in the state. It also becomes a failing task, unless the vault's check
@@ -239,7 +250,7 @@ public final class VaultMaintenance {
     boolean hasReadAll =
         pendingReadMillis != 0 && (report.unreadable() == 0 || report.losses().isEmpty());
     if (hasReadAll) {
-      next.setReadMillis(pendingReadMillis).setReadBytes(report.bytes());
+      next.setReadMillis(pendingReadMillis);
       pendingReadMillis = 0;
     }
     if (steps.contains(Step.PRUNE)) {

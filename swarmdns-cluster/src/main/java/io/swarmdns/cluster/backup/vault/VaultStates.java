@@ -19,8 +19,6 @@ final class VaultStates {
   /// the default retention have fewer than half as many backups.
   private static final int POINTS_MAX = 2_000;
 
-  private static final int CAUSE_LENGTH_MAX = 500;
-
   private VaultStates() {}
 
   /// @param policy the policy of the verification, or empty if it had none
@@ -45,7 +43,7 @@ final class VaultStates {
     if (losses.isEmpty()) {
       next.clearAsked();
     } else {
-      next.setCause(truncate(losses.getFirst().causes().getFirst()));
+      next.setCause(StoredCauses.shorten(losses.getFirst().causes().getFirst()));
     }
     var known = Set.copyOf(last.getLostList());
     if (losses.stream()
@@ -53,16 +51,13 @@ final class VaultStates {
             !known.contains(loss.point().text()) && !report.expired().contains(loss.point()))) {
       next.setAsked(expected.requests() + 1);
     }
+    next.setVerified(true);
     return next.setOutdatedSinceMillis(
         outdatedSinceMillis(report, expected, policy.orElse(RetentionPolicy.KEEP_ALL)));
   }
 
   static VaultState failed(VaultState last, String cause) {
-    return last.toBuilder().setFailure(truncate(cause)).build();
-  }
-
-  private static String truncate(String cause) {
-    return cause.substring(0, Math.min(cause.length(), CAUSE_LENGTH_MAX));
+    return last.toBuilder().setFailure(StoredCauses.shorten(cause)).build();
   }
 
   /// The newest backup of a group is kept at any age, but has no deleted zone until the group

@@ -355,6 +355,18 @@ class VaultMaintenanceTest {
   }
 
   @Test
+  void theReadTimeOfAnEarlierReleaseDoesNotCountAsAVerification() throws IOException {
+    Scrub.record(vault, START);
+
+    pollAfter(Duration.ZERO);
+    assertEquals(START.toEpochMilli(), maintenance.state().orElseThrow().getReadMillis());
+    assertFalse(maintenance.state().orElseThrow().getVerified());
+
+    pollAfter(INITIAL_DELAY);
+    assertTrue(maintenance.state().orElseThrow().getVerified());
+  }
+
+  @Test
   void anIntactObjectReturnsFromQuarantine() throws IOException {
     recordNewest(NEWEST, "n1");
     vault.putAside(NEWEST);
