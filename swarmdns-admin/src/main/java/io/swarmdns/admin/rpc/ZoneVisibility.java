@@ -39,7 +39,7 @@ public record ZoneVisibility(
   /// Returns whether the zone is visible. The zone need not exist.
   @Override
   public boolean test(ZoneId zone) {
-    return scope.allows(zone, this::isPrivate) || (zone.isInDefaultView() && !isPrivate(zone));
+    return scope.sees(zone, this::isPrivate);
   }
 
   private boolean isPrivate(ZoneId zone) {
@@ -62,12 +62,16 @@ public record ZoneVisibility(
             .anyMatch(name -> !test(name.isInDefaultView() ? enclosingZone(name) : name));
   }
 
-  /// Returns the closest enclosing zone, which may be a deleted private zone, or else the name.
+  /// Returns the closest enclosing zone, which may be a deleted private zone, or else the name. A
+  /// granted zone counts even before it is created.
   private ZoneId enclosingZone(ZoneId name) {
     return name.origin()
         .upwards()
         .map(ZoneId::of)
-        .filter(zone -> isPrivate(zone) || locator.groupOf(zone).isPresent())
+        .filter(zone ->
+            isPrivate(zone)
+                || locator.groupOf(zone).isPresent()
+                || scope.selection().zones().contains(zone))
         .findFirst()
         .orElse(name);
   }

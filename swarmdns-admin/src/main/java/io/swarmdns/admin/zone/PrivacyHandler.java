@@ -10,6 +10,7 @@ import io.swarmdns.admin.rpc.ZoneNotFound;
 import io.swarmdns.admin.zone.edit.ValidationWarnings;
 import io.swarmdns.admin.zone.edit.ViewWarnings;
 import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.edit.ZoneTakeover;
 import io.swarmdns.authority.notify.NotifyAction;
 import io.swarmdns.authority.notify.SecondaryReply;
 import io.swarmdns.authority.problem.Problem;
@@ -96,6 +97,14 @@ public record PrivacyHandler(AdminContext context, GroupHandlerRegistry groups) 
 
     if (context.locator().groupOf(zone).isEmpty() && group.state().primarySource(zone).isEmpty()) {
       throw ZoneNotFound.failure(context.locator(), zone);
+    }
+    var takeover = new ZoneTakeover(group.state());
+    var refused =
+        request.getPrivate()
+            ? takeover.privatizationRejection(actor.scope(), zone)
+            : takeover.publicationRejection(actor.scope(), zone);
+    if (refused.isPresent()) {
+      throw SettingsWriter.failure(refused.get());
     }
     if (group.state().isFromFile(zone)
         && (request.getPrivate() || !context.clusterSettings().isPrivate(zone))) {

@@ -52,7 +52,7 @@ record EditPolicy(GroupContents state) {
       }
     }
     if (edit instanceof ZoneEditRequest.FullZone whole && !state.has(zone)) {
-      checkCreation(whole.version());
+      checkCreation(request.scope(), whole.version());
     }
     if (edit instanceof ZoneEditRequest.Removal && source instanceof EditSource.User) {
       checkUnreferenced(zone);
@@ -60,13 +60,13 @@ record EditPolicy(GroupContents state) {
     checkPlacement(edit, source instanceof EditSource.Move(var id) ? id : ByteString.EMPTY);
   }
 
-  private void checkCreation(ZoneVersion zone) throws ChangesetRefused {
+  private void checkCreation(ZoneScope scope, ZoneVersion zone) throws ChangesetRefused {
     var cluster = state.clusterSettings();
     var refused =
         ZoneCreationChecks.viewRejection(cluster, zone.id())
             .or(() ->
-                ZoneCreationChecks.levelRejection(cluster, zone.id())
-                    .filter(_ -> zone.isPrivate()));
+                ZoneCreationChecks.levelRejection(cluster, zone.id()).filter(_ -> zone.isPrivate()))
+            .or(() -> new ZoneTakeover(state).creationRejection(scope, zone.id()));
     if (refused.isPresent()) {
       throw new ChangesetRefused(refused.get());
     }

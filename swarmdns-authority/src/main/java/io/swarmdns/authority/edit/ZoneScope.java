@@ -70,6 +70,11 @@ public record ZoneScope(boolean all, ZoneSelection selection) {
     return allowsPrivate(zone) || (allows(zone) && !isPrivate.test(zone));
   }
 
+  /// Whether the author may learn about the zone. All other zones are hidden.
+  public boolean sees(ZoneId zone, Predicate<ZoneId> isPrivate) {
+    return allows(zone, isPrivate) || (zone.isInDefaultView() && !isPrivate.test(zone));
+  }
+
   /// Limits the records of an [AutomaticPtrs#SOURCES] note. A forward zone that becomes private
   /// must not reveal its names to an author who cannot read it.
   public List<byte[]> limitPtrSources(List<byte[]> records) {

@@ -42,10 +42,32 @@ public final class SettingsBarrier {
 
   /// Records in a request which settings this node has seen.
   SubmitRequest.Builder stamp(SubmitRequest.Builder request) {
+    if (!request.getAllZonesAllowed() && hasReservedName(request.getChangeset())) {
+      // ZoneTakeover must know all zones and views that existed when the name was reserved.
+      long applied = order().applied();
+      return request.setSettingsIndex(applied).setRequiredIndex(applied);
+    }
     var order = order();
     return request
         .setSettingsIndex(order.latest())
         .setRequiredIndex(lastChange(order, request.getChangeset()));
+  }
+
+  /// Whether the changeset creates a zone outside group 0.
+  private boolean hasReservedName(Changeset changeset) {
+    var settings = state.clusterSettings();
+    try {
+      for (var zone : changeset.getZonesList()) {
+        boolean mayCreate = zone.hasCreate() || zone.hasReplace() || zone.hasOverlay();
+        if (mayCreate
+            && !settings.placedZone(OwnerText.zone(zone.getOrigin())).getMaker().isEmpty()) {
+          return true;
+        }
+      }
+      return false;
+    } catch (TextRefused _) {
+      return false; // The leader rejects the name.
+    }
   }
 
   private static long lastChange(SettingsOrder order, Changeset changeset) {

@@ -9,6 +9,7 @@ import io.swarmdns.admin.rpc.ZoneNotFound;
 import io.swarmdns.admin.zone.edit.EditPlan.ZonePlan;
 import io.swarmdns.authority.edit.ChangesetRefused;
 import io.swarmdns.authority.edit.GuardedAuthors;
+import io.swarmdns.authority.edit.ZoneTakeover;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.settings.SourcePlans;
@@ -237,7 +238,9 @@ public record PlanHandler(
       ResponseStream<PlanPiece> responses)
       throws IOException, InterruptedException {
     try (var base = ImportBase.of(zone, header, group)) {
-      var rejection = base.rejection(header);
+      var rejection =
+          base.rejection(header)
+              .or(() -> new ZoneTakeover(group.state()).creationRejection(actor.scope(), zone));
       if (rejection.isPresent()) {
         responses.complete(PlanBuilder.refusal(rejection.get()));
         return;

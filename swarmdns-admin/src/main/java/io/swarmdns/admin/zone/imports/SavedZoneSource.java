@@ -2,6 +2,7 @@ package io.swarmdns.admin.zone.imports;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.swarmdns.admin.rpc.Actor;
+import io.swarmdns.authority.edit.ZoneTakeover;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.submit.ZoneSource;
@@ -63,6 +64,10 @@ record SavedZoneSource(ImportFile file, Actor actor, GroupState state, Instant n
       require(
           !zone.isPrivate() || actor.scope().allowsPrivate(id),
           "it is private, and the credential does not cover private zones");
+      require(
+          !zone.isPrivate()
+              || new ZoneTakeover(state).privatizationRejection(actor.scope(), id).isEmpty(),
+          "it is private, and the credential is not permitted to make this zone private");
       zone.retain();
       return new LoadedZone(Optional.of(zone), List.of(), problems);
     } catch (BadZoneStream | InvalidProtocolBufferException | IllegalArgumentException e) {

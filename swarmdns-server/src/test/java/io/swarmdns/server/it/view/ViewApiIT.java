@@ -167,6 +167,35 @@ final class ViewApiIT {
     inView.expect(403, "GET zones/c.test.");
   }
 
+  @Test
+  void aKeyForAPublicZoneCannotTakeOverInternalNames() throws Exception {
+    owner.expect(201, ApiClient.create("d.test."));
+    owner.expect(201, createPrivate("corp.d.test."));
+    owner.expect(201, ApiClient.create("lab.d.test..staff"));
+    var key = ApiClient.of(cluster, node, "public", "--zone", "d.test");
+    var creation = ApiClient.create("vpn.lab.d.test.");
+    var text =
+        "@ 60 SOA ns.example. hostmaster.example. 1 7200 3600 1209600 60\n@ 60 NS ns.example.\n";
+    for (var request :
+        List.of(
+            creation,
+            creation.replace("POST zones", "POST zones?dry_run=true"),
+            "PUT zones/vpn.lab.d.test./import " + text,
+            "PUT zones/git.corp.d.test./import " + text)) {
+      var refusal = key.expect(403, request);
+      assertTrue(refusal.contains("not permitted to create this zone"), refusal);
+    }
+    key.expect(
+        403, "POST zones {'name':'vpn.lab.d.test.','kind':'Slave','masters':['127.0.0.1:1']}");
+    key.expect(403, ApiClient.create("git.corp.d.test."));
+    owner.expect(404, "GET zones/vpn.lab.d.test.");
+    key.expect(201, ApiClient.create("shop.d.test."));
+    ApiClient.of(cluster, node, "granted", "--zone", "git.corp.d.test")
+        .expect(201, ApiClient.create("git.corp.d.test."));
+    node.ctl("zone", "delete", "lab.d.test..staff", "--yes").mustSucceed();
+    node.ctl("view", "delete", "staff", "--force").mustSucceed();
+  }
+
   private String updateAddress(ApiClient client, String host) throws Exception {
     var url =
         "http://%s:8245/nic/update?myip=192.0.2.7&hostname=%s".formatted(node.address(), host);
