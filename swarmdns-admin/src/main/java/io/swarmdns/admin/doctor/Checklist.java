@@ -29,7 +29,8 @@ final class Checklist {
     ZONES("The zones pass their checks"),
     NAME_SERVERS("NS records lead to several of the cluster's servers"),
     SECONDARIES("Secondary servers know all nodes"),
-    GRANTS("No grant lets everybody change records");
+    GRANTS("No grant lets everybody change records"),
+    HIDDEN_RECORDS("No zone hides internal records");
 
     private final String title;
 

@@ -82,6 +82,7 @@ public record DoctorHandler(AdminContext context, BindableService service) {
       new CertificateCheck(context.clusterSettings(), nameServers).run(nodes, list);
       checkSecondaries(admin, secondaries, zones.getZonesList(), list);
       checkGrants(admin.listGrants(ListGrantsRequest.getDefaultInstance()), list);
+      new HiddenRecordsCheck(context, admin).run(list);
     }
     return list.toMessage();
   }
