@@ -76,7 +76,12 @@ class LifeCycleModelTest {
                 }));
 
     var missing =
-        Stream.<Enum<?>[]>of(NoteKind.values(), Kind.values(), ModelOperation.values())
+        Stream.<Enum<?>[]>of(
+                NoteKind.values(),
+                Kind.values(),
+                ModelOperation.values(),
+                ZoneRequests.Creation.values(),
+                LimitedAuthorRun.Outcome.values())
             .flatMap(Arrays::stream)
             .filter(each ->
                 !seen.contains(each) && each != Kind.KIND_UNSPECIFIED && each != Kind.UNRECOGNIZED)

@@ -100,6 +100,7 @@ record ModelRun(long seed, Path directory, ClusterCa authority, Set<Enum<?>> see
         done.add(draw);
         session.run(draw.operation(), Model.ZONES, draw.seed());
       }
+      session.endWithLimitedAuthor(seed);
       seen.addAll(session.seen());
       return Optional.empty();
     } catch (Exception | AssertionError e) {

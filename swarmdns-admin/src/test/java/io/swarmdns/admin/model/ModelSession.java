@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.SplittableRandom;
 
 /// A new cluster and its model, which run the same operations.
 final class ModelSession implements AutoCloseable {
@@ -73,6 +74,15 @@ final class ModelSession implements AutoCloseable {
     settleAndCheck();
     step.prediction.ifPresent(Prediction::check);
     return true;
+  }
+
+  /// Must be the last step; see [LimitedAuthorRun].
+  void endWithLimitedAuthor(long seed) throws Exception {
+    trace.append("\n  a limited author");
+    // The first values of java.util.Random are similar for neighbouring seeds.
+    long mixed = new SplittableRandom(~seed).nextLong();
+    new LimitedAuthorRun(new Step(cluster, model, backups, Model.ZONES, mixed, trace), checks.seen)
+        .run();
   }
 
   @Override
