@@ -113,12 +113,21 @@ final class LimitedAuthorRun {
   }
 
   private void create(ZoneRequests zone) throws Exception {
-    if (step.oneIn(6)) {
-      // The owner's private zone hides nothing from the clients without a query grant.
+    if (author.includesPrivate() && step.oneIn(2)) {
+      // Until it is published, the zone hides nothing from the clients without a query grant.
       if (zone.createPrivate().equals(ACCEPTED)) {
+        step.note("| the owner creates the private zone " + zone.id());
         changePrivacy(zone, "make public", zone::makePublic);
       }
     } else if (!ZoneId.parse(zone.id()).isInDefaultView() && step.oneIn(2)) {
+      var base = ZoneId.of(ZoneId.parse(zone.id()).origin());
+      if (!step.at.context.locator().isKnown(base)) {
+        step.note(
+            "| the owner creates "
+                + base
+                + ": "
+                + requests(base.toString()).create(Creation.CREATE));
+      }
       count(Outcome.OVERLAY_CREATED, request(zone, "overlay", () -> zone.edit("overlay: true")));
     } else {
       var creation = step.pick(List.of(Creation.values()));
