@@ -29,7 +29,7 @@ function differenceOf(origin, { serial, request_id }) {
   );
 }
 
-/** A change of privacy keeps the serial, so a diff or an undo of that serial would refer to an earlier change. */
+/** A change of privacy keeps the serial, so a diff of that serial would refer to an earlier change. */
 const keepsSerial = (entry) => entry.serial === entry.serial_before;
 
 async function told(origin, entry) {
@@ -81,7 +81,7 @@ export async function story(origin, length, more, undone) {
   // Hide signature renewals and automatic changes, because they would crowd out the changes made by users.
   const entries = history.entries.filter((entry) => entry.source !== "SIGNER" && !entry.automatic);
   const items = entries.slice(0, length).map(async (entry) => {
-    const path = `${zonePath(origin)}/undo?serial=${entry.serial}`;
+    const path = `${zonePath(origin)}/undo${query({ serial: entry.serial, change_id: entry.request_id })}`;
     const undo = async () =>
       review(`Undo serial ${entry.serial}`, await send("POST", `${path}&dry_run`), async (override) =>
         undone(await send("POST", override ? `${path}&override=${override}` : path)),

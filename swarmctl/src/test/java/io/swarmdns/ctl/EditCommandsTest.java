@@ -476,12 +476,21 @@ class EditCommandsTest {
   }
 
   @Test
-  void aRollbackWithoutASerialUndoesTheLastChange() {
+  void aRollbackWithoutASerialLeavesTheChoiceToTheNode() {
     var run = cli.run("zone", "rollback", "example.org", "--yes");
     assertEquals(0, run.code(), run.err());
     Changeset changeset = cluster.changesets.getFirst();
-    assertEquals(4, changeset.getZones(0).getRollBackTo());
-    assertEquals(5, changeset.getPreconditions(0).getSerialIs());
+    assertTrue(changeset.getZones(0).getRollBackLast());
+  }
+
+  @Test
+  void aConfirmedUndoOrRollbackIsBoundToThePreviewedChange() {
+    for (var verb : List.of("undo", "rollback")) {
+      var run = cli.typing("y\n").run("zone", verb, "example.org");
+      assertTrue(run.out().contains("reverts serial 7 by ann"), run.out());
+      assertEquals("last", cluster.changesets.getLast().getZones(0).getChangeId().toStringUtf8());
+      cluster.changesets.clear();
+    }
   }
 
   @Test

@@ -242,6 +242,13 @@ final class FakeAdminService extends AdminGrpc.AdminImplBase {
               .setFromSerial(before == null ? 0 : before.serial())
               .setToSerial(before == null ? 1 : edit.getRemove() ? 0 : before.serial() + 1)
               .setRecordsAdded(1);
+      if (edit.getUndoLast() || edit.getRollBackLast()) {
+        summary
+            .getRevertedBuilder()
+            .setSerial(7)
+            .setAuthor("ann")
+            .setRequestId(ByteString.copyFromUtf8("last"));
+      }
       to.onNext(PlanPiece.newBuilder().setSummary(summary).build());
     }
     to.onCompleted();

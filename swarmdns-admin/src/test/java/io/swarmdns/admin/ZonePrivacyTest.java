@@ -171,7 +171,9 @@ class ZonePrivacyTest {
     assertEquals(List.of(1, 2L), List.of(summary.getFromSerial(), summary.getRecordsAdded()));
 
     assertCommitted(edit(node, zoneEdit(zone).setUndo(3)));
-    assertCommitted(edit(node, zoneEdit(zone).setUndo(2)));
+    assertTrue(edit(node, zoneEdit(zone).setUndo(2)).hasRefused(), "two changes have this serial");
+    var ofRecords = history(zone).reversed().get(1).getRequestId();
+    assertCommitted(edit(node, zoneEdit(zone).setUndo(2).setChangeId(ofRecords)));
     assertFalse(exportText(node, zone).contains("www"));
     assertCommitted(edit(node, zoneEdit(zone).setRollBackTo(3)));
     assertCommitted(edit(node, zoneEdit(zone).setRollBackTo(1)));

@@ -161,7 +161,13 @@ class ZoneRestoreTest {
                 AUTOMATIC_PTR ->
                 true;
             // These need jobs or a large policy, and LifeCycleModelTest restores them.
-            case HEALTHY, VARIANT_SIGNATURES, PLAN_PARTS, NO_ADDRESSES, FIXED_FAMILY, TIMED ->
+            case HEALTHY,
+                VARIANT_SIGNATURES,
+                PLAN_PARTS,
+                NO_ADDRESSES,
+                FIXED_FAMILY,
+                TIMED,
+                DYNAMIC ->
                 false;
           };
       assertEquals(

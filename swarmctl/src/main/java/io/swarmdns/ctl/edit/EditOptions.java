@@ -176,8 +176,8 @@ public final class EditOptions {
     return header;
   }
 
-  /// Parses the value of `--request-id`.
-  static final class RequestIdConverter implements ITypeConverter<RequestId> {
+  /// Parses a request ID, such as the value of `--request-id`.
+  public static final class RequestIdConverter implements ITypeConverter<RequestId> {
     @Override
     public RequestId convert(@Nullable String text) {
       try {

@@ -16,6 +16,9 @@ final class RefusalText {
           "'(POOL|STEER|ALIAS|LUA)' is no type .*|unknown record type '(POOL|STEER|ALIAS|LUA)'",
           Pattern.CASE_INSENSITIVE);
 
+  /// The message of released versions for an undo or a rollback without a serial.
+  private static final String UNKNOWN_EDIT = "the request specifies no change for the zone";
+
   private RefusalText() {}
 
   /// Returns the lines to print.
@@ -42,6 +45,9 @@ final class RefusalText {
   private static String advice(TextProblem problem) {
     if (UNKNOWN_STEERING_TYPE.matcher(problem.getMessage()).matches()) {
       return " (a node runs an older version without this record type: upgrade all nodes first)";
+    }
+    if (problem.getMessage().equals(UNKNOWN_EDIT)) {
+      return " (a node runs an older version that cannot select the last change: give a serial from swarmctl zone history)";
     }
     return problem.getAdvice().isEmpty() ? "" : " (" + Printable.of(problem.getAdvice()) + ")";
   }

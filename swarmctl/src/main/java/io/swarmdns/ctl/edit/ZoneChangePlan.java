@@ -5,7 +5,9 @@ import io.swarmdns.ctl.connect.ResponseIterator;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.JsonOutput;
+import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.proto.BatchResult;
+import io.swarmdns.proto.HistoryEntry;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.proto.Refused;
@@ -60,6 +62,9 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
       switch (piece.getPieceCase()) {
         case SUMMARY -> {
           summary = piece.getSummary();
+          if (summary.hasReverted()) {
+            session.print(revertedLine(summary.getReverted()));
+          }
           session.print(summaryLine(summary));
           session.cluster().diagnostics().addFrom(summary);
           session.warn(summary.getWarning());
@@ -92,6 +97,14 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
       var colours = session.colours();
       text.lines().map(colours::ofDiff).forEach(session.terminal().out()::println);
     }
+  }
+
+  private static String revertedLine(HistoryEntry change) {
+    var line =
+        "reverts serial %s by %s"
+            .formatted(Integer.toUnsignedString(change.getSerial()), change.getAuthor());
+    return Printable.of(
+        change.getComment().isEmpty() ? line : line + " (" + change.getComment() + ")");
   }
 
   private static String summaryLine(PlanSummary summary) {
@@ -183,6 +196,9 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
     }
     if (summary.hasTimedChange()) {
       new TimedChangeOutput(summary.getTimedChange()).fields(json);
+    }
+    if (summary.hasReverted()) {
+      json.field("reverted_serial", Integer.toUnsignedLong(summary.getReverted().getSerial()));
     }
     if (summary.getFromBase()) {
       json.field("from_base", true);

@@ -12,6 +12,7 @@ import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.edit.ExportedRecord;
 import io.swarmdns.ctl.edit.TimedChangeReader;
 import io.swarmdns.ctl.edit.TimingOptions;
+import io.swarmdns.ctl.edit.ZoneReader;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Printable;
@@ -19,10 +20,12 @@ import io.swarmdns.ctl.stats.UsageOptions;
 import io.swarmdns.ctl.typed.TtlConverter;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.ExportRequest;
+import io.swarmdns.proto.NotedRRset;
 import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.Operations;
 import io.swarmdns.proto.Precondition;
 import io.swarmdns.proto.RRsetKey;
+import io.swarmdns.proto.RRsetPatch;
 import io.swarmdns.proto.RRsetText;
 import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.proto.Refused;
@@ -241,7 +244,7 @@ public final class RecordCommand extends CommandGroup {
       var set = super.operations(existing).getFirst();
       wanted = set.getSet();
       var operations = new ArrayList<Operation>();
-      if (replaces) {
+      if (replaces && set.hasSet()) {
         var replaced = AnswerConflicts.of(wanted, existing.rrsets(""));
         if (!wanted.hasTtlSeconds() && !replaced.isEmpty()) {
           set =
@@ -299,9 +302,25 @@ public final class RecordCommand extends CommandGroup {
       if (rrset.getRecordsCount() == 0) {
         var now = singleRrset(existing.rrsets(type()), records.owner());
         existing.expect(now);
+        if (now.getTtlSeconds() == rrset.getTtlSeconds() && isDynamic(now, existing)) {
+          // Writing the same data again would make the RRset static, so send an empty patch.
+          var unchanged = NotedRRset.newBuilder().setOwner(now.getOwner()).setType(now.getType());
+          return Operation.newBuilder()
+              .setPatch(RRsetPatch.newBuilder().setRrset(unchanged))
+              .build();
+        }
         rrset.setType(now.getType()).addAllRecords(now.getRecordsList());
       }
       return Operation.newBuilder().setSet(rrset).build();
+    }
+
+    private static boolean isDynamic(RRsetText rrset, OwnerState existing)
+        throws InterruptedException {
+      var request =
+          ReadZoneRequest.newBuilder().setOwner(rrset.getOwner()).setType(rrset.getType());
+      return !new ZoneReader(existing.session(), existing.zone())
+          .rrsets(request.setCurrent(true), NotedRRset::getByUpdate)
+          .isEmpty();
     }
 
     /// Returns the RRset that will get the new TTL. Fails unless `rrsets` contains exactly one

@@ -121,7 +121,10 @@ abstract class RecordPatchCommand extends RecordEditCommand {
   static final class Enable extends RecordPatchCommand {
     @Override
     void complete(RRsetPatch.Builder patch, List<AnnotatedRecord> all, List<String> selected) {
-      patch.setRecords(RRsetPatch.Records.EXTEND).getRrsetBuilder().addAllRecords(selected);
+      // Writing a served record again would make a dynamic RRset static.
+      var disabled =
+          selected.stream().filter(all.getFirst().rrset().getDisabledList()::contains).toList();
+      patch.setRecords(RRsetPatch.Records.EXTEND).getRrsetBuilder().addAllRecords(disabled);
     }
   }
 

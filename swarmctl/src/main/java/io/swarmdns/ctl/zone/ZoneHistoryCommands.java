@@ -9,6 +9,7 @@ import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
+import io.swarmdns.ctl.edit.RequestId;
 import io.swarmdns.ctl.edit.ZoneChangePlan;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
@@ -18,12 +19,10 @@ import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.DeletedZone;
 import io.swarmdns.proto.DiffRequest;
 import io.swarmdns.proto.HistoryEntry;
-import io.swarmdns.proto.HistoryRecord.Source;
 import io.swarmdns.proto.HistoryReply;
 import io.swarmdns.proto.HistoryRequest;
 import io.swarmdns.proto.Precondition;
 import io.swarmdns.proto.ZoneEdit;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -35,33 +34,11 @@ import picocli.CommandLine.Parameters;
 final class ZoneHistoryCommands {
   private ZoneHistoryCommands() {}
 
-  private static List<HistoryEntry> newestEntries(CommandSession session, String zone)
-      throws InterruptedException {
-    var request = HistoryRequest.newBuilder().setOrigin(zone).setPageSize(History.PAGE_MAX).build();
-    return session.cluster().call(admin -> admin.getHistory(request)).getEntriesList();
-  }
-
-  /// Returns the last change that the cluster has not made by itself.
-  private static HistoryEntry lastChange(List<HistoryEntry> entries, String verb, String zone) {
-    return entries.stream()
-        .filter(entry -> !entry.getAutomatic() && !isBySigner(entry))
-        .findFirst()
-        .filter(entry ->
-            entry.getSerialBefore() != 0 || (!entry.getCreated() && entry.hasRrsetsAuthored()))
-        .orElseThrow(() ->
-            CommandFailure.refused(
-                "nothing to "
-                    + verb
-                    + ": the history of "
-                    + zone
-                    + " contains no earlier version"));
-  }
-
-  /// Nodes of earlier releases report no source.
-  private static boolean isBySigner(HistoryEntry entry) {
-    return entry.getSource() == Source.SOURCE_UNSPECIFIED
-        ? entry.getAuthor().equals("signer")
-        : entry.getSource() == Source.SIGNER;
+  /// Makes the node reject the edit if the last change is no longer the previewed one.
+  private static void bindToPreview(Changeset.Builder changeset, ZoneChangePlan preview) {
+    if (preview.summary().hasReverted()) {
+      changeset.getZonesBuilder(0).setChangeId(preview.summary().getReverted().getRequestId());
+    }
   }
 
   @Command(
@@ -204,6 +181,7 @@ final class ZoneHistoryCommands {
       footer = {
         "",
         "The command previews the result and prompts for confirmation. It is rejected if a later change has modified the same RRsets.",
+        "Without SERIAL, it is also rejected if the last change is a dynamic update or changed no records.",
         "",
         "Examples:",
         "  swarmctl zone undo example.org              # the last change",
@@ -220,23 +198,30 @@ final class ZoneHistoryCommands {
         paramLabel = "SERIAL",
         converter = SerialConverter.class,
         description =
-            "Serial that the change produced; see swarmctl zone history. Default: the last change, ignoring automatic changes and signing.")
+            "Serial that the change produced; see swarmctl zone history. Default: the last change, ignoring the cluster's own changes.")
     private @Nullable Integer serial;
+
+    @Option(
+        names = "--change",
+        paramLabel = "ID",
+        converter = EditOptions.RequestIdConverter.class,
+        description =
+            "Request ID of the change. Required if a change of privacy has the same serial.")
+    private @Nullable RequestId change;
 
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException {
-      int undone =
-          serial != null
-              ? serial
-              : lastChange(newestEntries(session, zone.id()), "undo", zone.id()).getSerial();
+      var undo = ZoneEdit.newBuilder().setOrigin(zone.id());
+      if (change != null) {
+        undo.setChangeId(change.bytes());
+      }
       var changeset =
           edit.changeset(zone.id())
-              .addZones(ZoneEdit.newBuilder().setOrigin(zone.id()).setUndo(undone));
-      if (changeset.getComment().isEmpty()) {
-        changeset.setComment("undoes " + Integer.toUnsignedString(undone));
-      }
+              .addZones(serial == null ? undo.setUndoLast(true) : undo.setUndo(serial));
       if (!yes.given() && !edit.dryRun()) {
-        new ChangesetCall(changeset.build(), edit.level()).plan(session).throwIfRefused();
+        var plan = new ChangesetCall(changeset.build(), edit.level()).plan(session);
+        plan.throwIfRefused();
+        bindToPreview(changeset, plan);
         if (!session.confirmed("Undo?", yes)) {
           return ExitCode.FAILED;
         }
@@ -271,20 +256,23 @@ final class ZoneHistoryCommands {
         converter = SerialConverter.class,
         description =
             "Serial of the version to restore; see swarmctl zone"
-                + " history. Default: the version before the last change, ignoring automatic changes and signing.")
+                + " history. Default: the version before the last change, ignoring the cluster's own changes.")
     private @Nullable Integer serial;
 
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException {
       var changeset = edit.changeset(zone.id());
-      int to = serial == null ? previousSerial(session, changeset) : serial;
-      changeset.addZones(ZoneEdit.newBuilder().setOrigin(zone.id()).setRollBackTo(to));
+      var rollBack = ZoneEdit.newBuilder().setOrigin(zone.id());
+      changeset.addZones(
+          serial == null ? rollBack.setRollBackLast(true) : rollBack.setRollBackTo(serial));
       if (!yes.given() && !edit.dryRun()) {
         if (serial != null) {
           var request = zone.request();
           expect(session.cluster().call(admin -> admin.getZone(request)).getSerial(), changeset);
         }
-        plan(session, changeset.build(), to).throwIfRefused();
+        var plan = plan(session, changeset.build());
+        plan.throwIfRefused();
+        bindToPreview(changeset, plan);
         if (!session.confirmed("Roll back?", yes)) {
           return ExitCode.FAILED;
         }
@@ -292,12 +280,17 @@ final class ZoneHistoryCommands {
       return EditRunner.run(session, edit, changeset.build());
     }
 
-    private ZoneChangePlan plan(CommandSession session, Changeset changeset, int to)
+    private ZoneChangePlan plan(CommandSession session, Changeset changeset)
         throws InterruptedException {
       try {
         return new ChangesetCall(changeset, edit.level()).plan(session);
       } catch (CommandFailure e) {
         e.rethrowUnlessUnimplemented();
+        if (serial == null) {
+          throw CommandFailure.refused(
+              "the node runs an older version that cannot select the last change; give a serial from: swarmctl zone history "
+                  + zone.id());
+        }
         // Older nodes cannot preview edits, so show the diff from the current version to the target
         // version instead. That diff equals the preview, except for the serial.
         int now = changeset.getPreconditionsList().getLast().getSerialIs();
@@ -305,7 +298,7 @@ final class ZoneHistoryCommands {
             DiffRequest.newBuilder()
                 .setOrigin(zone.id())
                 .setFromSerial(now)
-                .setToSerial(to)
+                .setToSerial(serial)
                 .build();
         return ZoneChangePlan.show(
             session, session.cluster().stream(admin -> admin.getDiff(request)));
@@ -316,14 +309,6 @@ final class ZoneHistoryCommands {
     /// user has seen.
     private void expect(int now, Changeset.Builder changeset) {
       changeset.addPreconditions(Precondition.newBuilder().setOrigin(zone.id()).setSerialIs(now));
-    }
-
-    private int previousSerial(CommandSession session, Changeset.Builder changeset)
-        throws InterruptedException {
-      var entries = newestEntries(session, zone.id());
-      var last = lastChange(entries, "roll back", zone.id());
-      expect(entries.getFirst().getSerial(), changeset);
-      return last.getSerialBefore();
     }
   }
 

@@ -123,6 +123,8 @@ class FeatureMatrixTest {
           RENAME,
           ROLL_BACK,
           UNDO,
+          REVERT_LAST,
+          TOGGLE_DYNAMIC,
           CREATE_TIMED,
           OVERWRITE_TIMED,
           END_TIMED,

@@ -49,6 +49,7 @@ enum FeaturedZone {
     actions.add(isOverlay ? FeaturedZone::createOverlay : step -> createEmpty(step, zone));
     actions.add(step -> addByUpdate(step, zone, first));
     actions.add(step -> addNotes(step, zone, noted));
+    actions.add(step -> addDisabledLease(step, zone));
     actions.add(
         zone.equals(Model.REVERSE)
             ? FeaturedZone::addAutomaticPtrs
@@ -107,6 +108,14 @@ enum FeaturedZone {
           default -> "192.0.2.2";
         };
     RecordOperations.update(step, zone, key, Set.of(data), RecordOperations.UpdateAction.ADD);
+  }
+
+  private static void addDisabledLease(Step step, String zone) throws Exception {
+    var key = new RRsetKey(Model.owners(zone).get(1), "TXT");
+    var records = Set.of("\"two\"");
+    RecordOperations.update(step, zone, key, records, RecordOperations.UpdateAction.ADD);
+    step.committed = step.model.copy();
+    HistoryOperations.extend(step, zone, key, Set.of(), records);
   }
 
   /// Adds an RRset with a comment, a disabled record and an unusual spelling.

@@ -20,6 +20,8 @@ enum ModelOperation {
   SET_PTR_SOURCES(2, RecordOperations::setPtrSources),
   ROLL_BACK(4, RecordOperations::rollBack),
   UNDO(1, RecordOperations::undo),
+  REVERT_LAST(2, HistoryOperations::revertLast),
+  TOGGLE_DYNAMIC(3, HistoryOperations::toggleDynamic),
   CREATE_TIMED(5, TimedOperations::create),
   OVERWRITE_TIMED(2, TimedOperations::overwrite),
   END_TIMED(2, TimedOperations::end),

@@ -67,7 +67,7 @@ record ModelRRset(
             comments,
             isSpelled,
             isRestricted && !on.isEmpty(),
-            byUpdate && on.equals(records));
+            byUpdate && on.equals(records) && (exists() || off.equals(disabled)));
     if (comments.isEmpty() || comments.size() != rows().size() || next.rows().isEmpty()) {
       return next;
     }
@@ -99,6 +99,15 @@ record ModelRRset(
 
   ModelRRset withUpdateMark(boolean next) {
     return new ModelRRset(records, disabled, comments, isSpelled, isRestricted, next && exists());
+  }
+
+  /// Returns this result of a client's edit. A dynamic RRset stays dynamic if the edit only
+  /// disables or enables records.
+  ModelRRset editedFrom(ModelRRset old) {
+    boolean isRewritten = exists() && records.equals(old.records) && disabled.equals(old.disabled);
+    return old.byUpdate && rows().equals(old.rows()) && !isRewritten
+        ? new ModelRRset(records, disabled, comments, isSpelled, isRestricted, true)
+        : this;
   }
 
   /// Returns the RRset as a client reads it.

@@ -7,10 +7,8 @@ import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,7 +41,7 @@ final class RecordOperations {
   }
 
   /// Prefers RRsets that exist, so that operations meet each other's results.
-  private static RRsetKey key(Step step, String id, Predicate<RRsetKey> isEligible) {
+  static RRsetKey key(Step step, String id, Predicate<RRsetKey> isEligible) {
     var keys = Model.keys(id).stream().filter(isEligible).toList();
     var first = step.pick(keys);
     var second = step.pick(keys);
@@ -72,10 +70,11 @@ final class RecordOperations {
 
   private static String set(Step step, String id, RRsetKey key) {
     var records = step.records(key);
+    var old = step.model.get(id, key);
     step.model.put(
         id,
         key,
-        step.model.get(id, key).withRecords(records).withRestriction(false).withUpdateMark(false));
+        old.withRecords(records).withRestriction(false).withUpdateMark(false).editedFrom(old));
     return "set {" + rrset(key, records) + "}";
   }
 
@@ -89,11 +88,16 @@ final class RecordOperations {
           case 0 -> set(step, id, key);
           case 1 -> {
             step.model.put(
-                id, key, old.withRecords(plus(old.records(), records)).withUpdateMark(false));
+                id,
+                key,
+                old.withRecords(plus(old.records(), records))
+                    .withUpdateMark(false)
+                    .editedFrom(old));
             yield "add {" + rrset(key, records) + "}";
           }
           default -> {
-            putIfChanged(step, id, key, old.withRecords(minus(old.records(), records)));
+            putIfChanged(
+                step, id, key, old.withRecords(minus(old.records(), records)).editedFrom(old));
             yield "remove_records {" + rrset(key, records) + "}";
           }
         };
@@ -214,6 +218,7 @@ final class RecordOperations {
     if (mode.equals("EXTEND") && !on.isEmpty()) {
       next = next.withUpdateMark(false);
     }
+    next = next.editedFrom(old);
     if (!mode.equals("PRUNE") || !next.equals(old)) {
       step.model.put(id, key, next);
     }
@@ -325,31 +330,21 @@ final class RecordOperations {
     var id = changed.getFirst().getOrigin();
     step.cluster.settle(step.model.downTarget);
     // An overlay has nothing to revert if the edit has only renewed the signatures of a steered
-    // name, or ended the ownership of an UPDATE client.
+    // name.
     var zone = step.model.zone(id);
-    if (zone.isOverlay && zone.rrsets.equals(revertedRRsets(zone, step.before.zone(id)))) {
+    if (zone.isOverlay && zone.rrsets.equals(step.before.zone(id).rrsets)) {
       return;
     }
     revert(step, id, step.before.zone(id));
     step.edit(id, "undo: " + changed.getFirst().getSerial());
   }
 
-  private static void revert(Step step, String id, ModelZone earlier) {
+  static void revert(Step step, String id, ModelZone earlier) {
     var zone = step.model.zone(id);
     step.isReverting = true;
     var later = zone.copy();
     zone.copyContent(earlier);
     zone.timed.replaceAll(
         (key, change) -> change.equals(later.timed.get(key)) ? change : change.held());
-    zone.rrsets.putAll(revertedRRsets(later, earlier));
-  }
-
-  /// A person's change ends the ownership of an UPDATE client, even if it restores that client's
-  /// records.
-  private static Map<RRsetKey, ModelRRset> revertedRRsets(ModelZone later, ModelZone earlier) {
-    var rrsets = new TreeMap<>(earlier.rrsets);
-    rrsets.replaceAll((key, rrset) ->
-        rrset.withUpdateMark(later.get(key).withRecords(rrset.records()).byUpdate()));
-    return rrsets;
   }
 }

@@ -185,14 +185,29 @@ class TimedChangesTest extends SettingsFilesFixture {
   }
 
   @Test
-  void undoingTheFirstStepCancelsAndUndoingALaterOneRepeatsNothing() throws Exception {
+  void aFinishedMoveIsUndoneAsAWhole() throws Exception {
+    var id = timed("record set a.test www A 192.0.2.9 --lower-ttl 60 --at " + in(120));
+    pass(61);
+    pass(60);
+    assertMentions(ctl(3, "zone undo a.test 3 --yes"), "swarmctl change cancel a.test. " + id);
+    pass(61);
+    assertEquals("3600 192.0.2.9", www());
+    ctl(0, "record add a.test later A 192.0.2.7");
+    ctl(0, "zone undo a.test 4 --yes");
+    assertEquals("3600 192.0.2.1", www());
+    assertMentions(answer("later.a.test.", Type.A), "192.0.2.7");
+    assertEquals(List.of(), changes());
+  }
+
+  @Test
+  void undoingTheFirstStepCancelsAndRevertingALaterOneRepeatsNothing() throws Exception {
     timed("record set a.test www A 192.0.2.9 --for 10m");
     ctl(0, "zone undo a.test --yes");
     assertEquals(List.of(), changes());
 
     var id = timed("record set a.test www A 192.0.2.9 --at " + in(5));
     pass(6);
-    assertMentions(ctl(0, "zone undo a.test --yes"), "change cancel");
+    assertMentions(ctl(0, "zone rollback a.test --yes"), "change cancel");
     pass(1);
     assertEquals("3600 192.0.2.1", www());
     assertStopped("undo");

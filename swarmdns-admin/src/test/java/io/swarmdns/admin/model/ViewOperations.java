@@ -199,6 +199,7 @@ final class ViewOperations {
       var wanted = saved.get(key);
       if (old.byUpdate()
           && !(key.type().equals("A")
+              && old.exists()
               && saved.source(key.owner()).isPresent()
               && !wanted.exists())) {
         continue;

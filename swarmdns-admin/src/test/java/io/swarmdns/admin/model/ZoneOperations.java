@@ -106,7 +106,9 @@ final class ZoneOperations {
       var old = step.before.get(id, key);
       var records = file.get(key).records();
       var alias = new RRsetKey(key.owner(), "ALIAS");
-      if (old.byUpdate()
+      if (old.byUpdate() && !old.exists()) {
+        file.rrsets.put(key, old); // A disabled dynamic RRset stays beside any source record.
+      } else if (old.byUpdate()
           && key.type().equals("A")
           && step.before.get(id, alias).exists()
           && file.get(alias).exists()) {
@@ -364,6 +366,9 @@ final class ZoneOperations {
         AdminBlockingStub::setZonePrivacy,
         ZonePrivacyRequest.class,
         "origin: '%s' private: %s".formatted(id, zone.isPrivate));
+    if (!zone.isSecondary) {
+      HistoryOperations.assertLastChangeIsKept(step, id);
+    }
   }
 
   static void deleteAndUndelete(Step step) throws Exception {

@@ -3,127 +3,190 @@ package io.swarmdns.authority.edit;
 import io.swarmdns.authority.state.AutomaticChanges;
 import io.swarmdns.authority.state.ChangeSources;
 import io.swarmdns.authority.state.GroupContents;
-import io.swarmdns.authority.state.ZoneHistory;
 import io.swarmdns.authority.state.ZoneMessages;
+import io.swarmdns.authority.timed.TimedNotes;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.Soa;
 import io.swarmdns.zone.store.UpdatedRRsets;
+import io.swarmdns.zone.store.ZoneNotes;
 import io.swarmdns.zone.text.RecordTypes;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Computes the inverse of one change in a zone's history, so that the change can be undone while
-/// later changes are kept.
+/// later changes are kept. [ChangeSelector] selects the change.
 record ChangeUndo(GroupContents state, ZoneId zone) {
 
-  /// Returns the RRset changes that undo one change.
+  /// The edit that restores earlier content.
   ///
-  /// @param serial the SOA serial that the change produced
-  /// @throws ChangesetRefused if the history does not contain the change, or if undoing it would
-  ///   also revert part of a later change
-  List<RRsetChange> inverseOf(int serial) throws ChangesetRefused {
-    var later = new HashMap<UpdatedRRsets.Key, HistoryRecord>();
-    var marksThen = new HashMap<UpdatedRRsets.Key, RRsetChange>();
-    var steps = state.history(zone).orElse(List.of());
-    for (var step : steps.stream().takeWhile(HistoryRecord::hasChanges).toList()) {
-      var changes = data(step);
-      changes.stream()
-          .filter(change -> NoteKind.RESTRICTED.has(change.type()))
-          .forEach(change -> marksThen.put(key(change), change));
-      if (step.getAfter().getSerial() == serial && !ZoneHistory.keepsRecords(step)) {
-        if (step.getAutomatic()) {
-          throw new ChangesetRefused(
-              Refused.Kind.INVALID,
-              zone,
-              "cannot undo serial "
-                  + Integer.toUnsignedString(serial)
-                  + ": it is an automatic change of derived records; change the pool or the"
-                  + " source record instead");
-        }
-        if (ChangeSources.isChallenge(step)) {
-          throw new ChangesetRefused(
-              Refused.Kind.INVALID,
-              zone,
-              "cannot undo serial "
-                  + Integer.toUnsignedString(serial)
-                  + ": the cluster adds and deletes its own ACME challenges");
-        }
-        requireUntouched(changes, later);
-        int next = SerialArithmetic.next(steps.getFirst().getAfter().getSerial());
-        // A restored source record needs its former mark, even if a later change removed the mark.
-        var marks =
-            changes.stream()
-                .filter(change -> RrType.isPseudo(change.type()))
-                .map(it -> new UpdatedRRsets.Key(it.owner(), NoteKind.RESTRICTED.on(it.type())))
-                .flatMap(mark -> Stream.ofNullable(marksThen.get(mark)));
-        return Stream.concat(changes.stream(), marks)
-            .distinct()
-            .map(RRsetChange::inverted)
-            .map(change -> change.type() == RrType.SOA ? Soa.withSerial(change, next) : change)
-            .toList();
-      }
-      changes.forEach(change -> later.putIfAbsent(key(change), step));
-    }
-    throw new ChangesetRefused(
-        Refused.Kind.NO_SUCH_SERIAL,
-        zone,
-        "cannot undo serial "
-            + Integer.toUnsignedString(serial)
-            + ": it is not in the zone's history, or the whole"
-            + " zone has since been replaced or signed");
+  /// @param marks whether each RRset was dynamic then; lacks the RRsets for which this is unknown
+  record Reversal(Collection<RRsetChange> changes, Map<UpdatedRRsets.Key, Boolean> marks) {}
+
+  /// Returns the zone's newest history record.
+  HistoryRecord newest() throws ChangesetRefused {
+    return state
+        .lastChange(zone)
+        .orElseThrow(() ->
+            new ChangesetRefused(
+                Refused.Kind.NO_SUCH_ZONE, zone, "zone " + zone + " does not exist"));
   }
 
-  private List<RRsetChange> data(HistoryRecord step) {
+  /// Returns the history records after the last replacement of the whole zone, newest first.
+  List<HistoryRecord> revertibleSteps() {
+    return state.history(zone).orElse(List.of()).stream()
+        .takeWhile(HistoryRecord::hasChanges)
+        .toList();
+  }
+
+  /// Returns the edit that undoes one change, or all steps of its finished scheduled change.
+  ///
+  /// @throws ChangesetRefused if undoing the change would also revert part of a later change
+  Reversal inverseOf(HistoryRecord change) throws ChangesetRefused {
+    var steps = revertibleSteps();
+    var reverted = new TimedHistory(this::data).stepsToUndo(change, steps);
+    int oldest = steps.indexOf(reverted.getLast());
+    if (oldest < 0) {
+      throw ChangeSelector.notInHistory(zone, change.getAfter().getSerial());
+    }
+    var inverse = new LinkedHashMap<UpdatedRRsets.Key, RRsetChange>();
+    var marks = new HashMap<UpdatedRRsets.Key, Boolean>();
+    var later = new HashMap<UpdatedRRsets.Key, LaterChange>();
+    var restrictionsThen = new HashMap<UpdatedRRsets.Key, RRsetChange>();
+    for (var step : steps.subList(0, oldest + 1)) {
+      var changes = data(step);
+      changes.stream()
+          .filter(each -> NoteKind.RESTRICTED.has(each.type()))
+          .forEach(each -> restrictionsThen.put(key(each), each));
+      if (!reverted.contains(step)) {
+        changes.forEach(each -> later.putIfAbsent(key(each), new LaterChange(step, each.after())));
+        continue;
+      }
+      requireUntouched(changes, later, steps);
+      changes.forEach(each -> later.remove(key(each)));
+      addFormerMarks(step, key -> !later.containsKey(key), marks);
+      for (var each : changes) {
+        inverse.put(key(each), each.inverted());
+        // A restored source record needs its former mark, even if a later change removed the mark.
+        var restriction =
+            restrictionsThen.get(
+                new UpdatedRRsets.Key(each.owner(), NoteKind.RESTRICTED.on(each.type())));
+        if (RrType.isPseudo(each.type()) && restriction != null) {
+          inverse.put(key(restriction), restriction.inverted());
+        }
+      }
+    }
+    int next = SerialArithmetic.next(newest().getAfter().getSerial());
+    inverse.replaceAll((key, each) -> key.type() == RrType.SOA ? Soa.withSerial(each, next) : each);
+    return new Reversal(inverse.values(), marks);
+  }
+
+  /// The newest change of an RRset that is to be kept.
+  private record LaterChange(HistoryRecord step, @Nullable RRsetData result) {}
+
+  /// Returns the changes of a history record, without the serial and the cluster's own data.
+  List<RRsetChange> data(HistoryRecord step) {
     return state.withoutDnssec(zone, ZoneMessages.changes(AutomaticChanges.authored(step))).stream()
         .filter(change -> !Soa.isOfSerialAlone(change))
         .toList();
   }
 
   /// Rejects the undo if a later change modified one of the RRsets and has not been reverted.
-  ///
-  /// @param later for each RRset, the newest history record that modified the RRset
   private void requireUntouched(
-      List<RRsetChange> changes, Map<UpdatedRRsets.Key, HistoryRecord> later)
+      List<RRsetChange> changes,
+      Map<UpdatedRRsets.Key, LaterChange> later,
+      List<HistoryRecord> steps)
       throws ChangesetRefused {
-    for (var change : changes) {
-      var step = later.get(key(change));
-      if (step != null && data(step).stream().noneMatch(newer -> hasSameResult(newer, change))) {
-        boolean isTimed = changes.stream().anyMatch(each -> NoteKind.TIMED.has(each.type()));
-        throw new ChangesetRefused(
-            Refused.Kind.PRECONDITION,
-            zone,
-            "%s %s was changed again by %s at serial %s: %s"
-                .formatted(
-                    change.owner(),
-                    RecordTypes.name(NoteKind.recordType(change.type())),
-                    step.getAuthor(),
-                    Integer.toUnsignedString(step.getAfter().getSerial()),
-                    isTimed
-                        ? "to end a timed change, use swarmctl change cancel"
-                        : "undo that change first"));
-      }
+    var conflict =
+        changes.stream()
+            .filter(change -> {
+              var newer = later.get(key(change));
+              return newer != null && !Objects.equals(newer.result(), change.after());
+            })
+            .min(Comparator.comparingInt(change -> steps.indexOf(laterStep(later, change))));
+    if (conflict.isPresent()) {
+      var step = laterStep(later, conflict.get());
+      throw new ChangesetRefused(
+          Refused.Kind.PRECONDITION,
+          zone,
+          "%s %s was changed again by %s at serial %s: %s"
+              .formatted(
+                  conflict.get().owner(),
+                  RecordTypes.name(NoteKind.recordType(conflict.get().type())),
+                  step.getAuthor(),
+                  Integer.toUnsignedString(step.getAfter().getSerial()),
+                  remedy(step, steps)));
     }
   }
 
-  /// Whether both changes leave the same RRset with the same content, which means that any changes
-  /// in between were reverted.
-  private static boolean hasSameResult(RRsetChange newer, RRsetChange older) {
-    return key(newer).equals(key(older)) && Objects.equals(newer.after(), older.after());
+  private static HistoryRecord laterStep(
+      Map<UpdatedRRsets.Key, LaterChange> later, RRsetChange change) {
+    return Objects.requireNonNull(later.get(key(change))).step();
+  }
+
+  private String remedy(HistoryRecord obstacle, List<HistoryRecord> steps) {
+    var notes = notes();
+    return new TimedHistory(this::data)
+        .changeOf(obstacle)
+        .filter(id -> TimedNotes.find(notes, id).isPresent())
+        .map(id -> "to end the timed change, run: swarmctl change cancel " + zone + " " + id)
+        .orElseGet(
+            () -> "undo that change first: " + ChangeSelector.command(zone, obstacle, steps));
+  }
+
+  ZoneNotes notes() {
+    try (var version = state.lease(zone).orElse(null)) {
+      return version == null ? ZoneNotes.NONE : version.get().notes();
+    }
   }
 
   private static UpdatedRRsets.Key key(RRsetChange change) {
     return new UpdatedRRsets.Key(change.owner(), change.type());
+  }
+
+  /// Returns whether the RRsets that have changed since a serial were dynamic at that serial.
+  Map<UpdatedRRsets.Key, Boolean> marksAt(int serial) {
+    var marks = new HashMap<UpdatedRRsets.Key, Boolean>();
+    for (var step : state.history(zone).orElse(List.of())) {
+      if (step.getAfter().getSerial() == serial) {
+        break;
+      }
+      addFormerMarks(step, _ -> true, marks);
+      if (step.getBefore().getSerial() == serial) {
+        break;
+      }
+    }
+    return marks;
+  }
+
+  /// Replaces the marks of newer steps with those from before this step.
+  private static void addFormerMarks(
+      HistoryRecord step,
+      Predicate<UpdatedRRsets.Key> isReverted,
+      Map<UpdatedRRsets.Key, Boolean> marks) {
+    for (var change : step.getChanges().getChangesList()) {
+      var key = new UpdatedRRsets.Key(ZoneMessages.name(change.getOwner()), change.getType());
+      if (change.hasWasDynamic() && isReverted.test(key)) {
+        marks.put(key, change.getWasDynamic());
+      } else {
+        marks.remove(key);
+      }
+    }
   }
 
   /// Returns the RRsets that only the cluster's ACME challenges have changed since a serial. A

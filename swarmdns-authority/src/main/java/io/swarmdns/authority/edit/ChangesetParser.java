@@ -40,6 +40,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.IntBinaryOperator;
@@ -344,6 +345,15 @@ public final class ChangesetParser {
     if (edit.getPrivate() && !edit.hasCreate() && !edit.hasReplace() && !edit.hasOverlay()) {
       throw malformed(edit.getOrigin(), "the field 'private' applies only to a new zone");
     }
+    boolean selectsLast = edit.getUndoLast() || edit.getRollBackLast();
+    if ((edit.hasUndoLast() || edit.hasRollBackLast()) && !selectsLast) {
+      throw malformed(edit.getOrigin(), "'undo_last' and 'roll_back_last' must be true or absent");
+    }
+    if (!edit.getChangeId().isEmpty() && !selectsLast && !edit.hasUndo()) {
+      throw malformed(
+          edit.getOrigin(),
+          "the field 'change_id' applies only to 'undo', 'undo_last' and 'roll_back_last'");
+    }
     return switch (edit.getEditCase()) {
       case OPERATIONS -> new OperationParser(zone).operations(edit.getOperations());
       case CREATE -> creation(edit, zone);
@@ -355,7 +365,11 @@ public final class ChangesetParser {
       case FIELDS -> new ZoneEditRequest.Fields(zone, edit.getFields());
       case REMOVE -> new ZoneEditRequest.Removal(zone);
       case ROLL_BACK_TO -> new ZoneEditRequest.RollBack(zone, edit.getRollBackTo());
-      case UNDO -> new ZoneEditRequest.Undo(zone, edit.getUndo());
+      case UNDO ->
+          new ZoneEditRequest.Undo(zone, OptionalInt.of(edit.getUndo()), edit.getChangeId());
+      case UNDO_LAST -> new ZoneEditRequest.Undo(zone, OptionalInt.empty(), edit.getChangeId());
+      case ROLL_BACK_LAST ->
+          new ZoneEditRequest.RollBack(zone, OptionalInt.empty(), edit.getChangeId());
       // The node that receives an undelete request converts it to a zone creation, so the leader
       // never sees UNDELETE.
       case UNDELETE, EDIT_NOT_SET ->

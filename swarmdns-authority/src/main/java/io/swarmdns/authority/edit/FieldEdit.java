@@ -8,6 +8,7 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.store.DerivedData;
+import io.swarmdns.zone.store.DynamicMarks;
 import io.swarmdns.zone.store.EditOperation;
 import io.swarmdns.zone.store.NodeNames;
 import io.swarmdns.zone.store.NoteKind;
@@ -135,7 +136,7 @@ public final class FieldEdit {
 
   private boolean keepsTtl(DomainName owner, int type) {
     return RrType.isPseudo(type)
-        || zone.updated().contains(owner, type)
+        || DynamicMarks.has(zone, owner, type)
         || OverlayRules.isInherited(zone, owner, type);
   }
 

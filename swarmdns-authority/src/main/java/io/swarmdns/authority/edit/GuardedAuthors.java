@@ -44,7 +44,11 @@ public final class GuardedAuthors {
   private static boolean isReverting(Changeset changeset) {
     return changeset.getZonesCount() > 0
         && changeset.getZonesList().stream()
-            .allMatch(edit -> edit.hasUndo() || edit.hasRollBackTo());
+            .allMatch(edit ->
+                edit.hasUndo()
+                    || edit.hasRollBackTo()
+                    || edit.hasUndoLast()
+                    || edit.hasRollBackLast());
   }
 
   private static Channel channel(SubmitRequest request) {

@@ -39,6 +39,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,10 +96,16 @@ record RequestTranslator(GroupContents state, EditPolicy policy) {
           new ZoneChange.Authored(
               origin, withSteering(request, edit, fieldOperations(zone, fields)));
       case ZoneEditRequest.Removal _ -> new ZoneChange.Remove(origin);
-      case ZoneEditRequest.Undo(var _, int serial) ->
-          reversal(request, edit, new ChangeUndo(state, zone).inverseOf(serial));
-      case ZoneEditRequest.RollBack(var _, int serial) ->
-          reversal(request, edit, rollBack(zone, serial));
+      case ZoneEditRequest.Undo undo -> {
+        var change = new ChangeSelector(state, request, zone).select(undo);
+        yield reversal(request, edit, new ChangeUndo(state, zone).inverseOf(change));
+      }
+      case ZoneEditRequest.RollBack rollBack -> {
+        int serial = new ChangeSelector(state, request, zone).targetSerial(rollBack);
+        var changes = rollBack(zone, serial);
+        var marks = new ChangeUndo(state, zone).marksAt(serial);
+        yield reversal(request, edit, new ChangeUndo.Reversal(changes, marks));
+      }
     };
   }
 
@@ -111,17 +118,38 @@ record RequestTranslator(GroupContents state, EditPolicy policy) {
     var authored =
         new ZoneChange.Authored(edit.zone().origin(), withSteering(request, edit, operations));
     var dynamic = (isByAcmeClient(request) ? edit.asDynamic() : edit).dynamic();
+    if (recordsMarks()) {
+      var marks = new HashMap<UpdatedRRsets.Key, Boolean>();
+      dynamic.forEach(key -> marks.put(key, true));
+      return new ZoneChange.KeepingDynamic(authored, marks);
+    }
     return dynamic.isEmpty() ? authored : new ZoneChange.AuthoredDynamic(authored, dynamic);
+  }
+
+  private boolean recordsMarks() {
+    return state.featureLevel() >= FeatureLevel.DYNAMIC_HISTORY;
   }
 
   /// Returns the change that restores earlier content, for an undo or a rollback.
   private ZoneChange reversal(
-      EditRequest request, ZoneEditRequest edit, Collection<RRsetChange> changes) {
+      EditRequest request, ZoneEditRequest edit, ChangeUndo.Reversal reversal) {
     try (var zone = state.lease(edit.zone()).orElse(null)) {
       var notes = zone == null ? ZoneNotes.NONE : zone.get().notes();
-      var operations = operations(TimedNotes.rewound(changes, notes));
-      return new ZoneChange.Update(edit.zone().origin(), withSteering(request, edit, operations));
+      var operations = operations(TimedNotes.rewound(reversal.changes(), notes));
+      var update =
+          new ZoneChange.Update(edit.zone().origin(), withSteering(request, edit, operations));
+      return new ZoneChange.KeepingDynamic(update, reversal.marks());
     }
+  }
+
+  /// Whether the request is an UPDATE, or comes from a DynDNS client or an ACME client.
+  private boolean isDynamicUpdate(EditRequest request) {
+    return request.zones().stream()
+        .anyMatch(edit ->
+            edit instanceof ZoneEditRequest.DnsUpdate
+                || (edit instanceof ZoneEditRequest.Incremental incremental
+                    && !incremental.isTimedStep()
+                    && (!incremental.dynamic().isEmpty() || isByAcmeClient(request))));
   }
 
   private boolean isByAcmeClient(EditRequest request) {
@@ -334,11 +362,7 @@ record RequestTranslator(GroupContents state, EditPolicy policy) {
   /// Returns the changes that restore the content that the zone had at the given serial. Must not
   /// be called while an uncommitted edit is in flight.
   private Collection<RRsetChange> rollBack(ZoneId zone, int serial) throws ChangesetRefused {
-    var newest = state.lastChange(zone);
-    if (newest.isEmpty()) {
-      throw new ChangesetRefused(
-          Refused.Kind.NO_SUCH_ZONE, zone, "zone " + zone + " does not exist");
-    }
+    var newest = new ChangeUndo(state, zone).newest();
     var steps = state.changesBackTo(zone, serial).map(ZoneMessages::changes);
     if (steps.isEmpty()) {
       throw new ChangesetRefused(
@@ -362,7 +386,7 @@ record RequestTranslator(GroupContents state, EditPolicy policy) {
       last.put(new UpdatedRRsets.Key(change.owner(), change.type()), change);
     }
     last.keySet().removeAll(new ChangeUndo(state, zone).challengesSince(serial));
-    int next = SerialArithmetic.next(newest.get().getAfter().getSerial());
+    int next = SerialArithmetic.next(newest.getAfter().getSerial());
     last.replaceAll(
         (key, change) -> key.type() == RrType.SOA ? Soa.withSerial(change, next) : change);
     return last.values();
@@ -375,16 +399,22 @@ record RequestTranslator(GroupContents state, EditPolicy policy) {
             .setRequestId(request.requestId())
             .setAuthor(request.author())
             .setNode(request.node())
-            .setComment(request.comment())
+            .setComment(comment(request))
             .setAutomatic(request.source() instanceof EditSource.Automatic);
     if (state.featureLevel() >= FeatureLevel.ONE_LIFE_CYCLE) {
       finished.setSource(request.source().recorded());
+    }
+    if (recordsMarks()) {
+      finished.setDynamic(isDynamicUpdate(request));
     }
     var derived = proposal.derivedZones();
     for (var result : proposal.resultsInViews()) {
       var message = ZoneMessages.message(result).setDerived(derived.contains(result.zone()));
       if (state.isFromFile(result.zone())) {
         message.clearBefore(); // the zone is not in the replicated log yet
+      }
+      if (recordsMarks() && result.value() instanceof ZoneResult.Edited edited) {
+        addFormerMarks(message, edited.changes(), proposal.updatedBefore(result.zone()));
       }
       if (result.value() instanceof ZoneResult.Replaced replaced) {
         var whole = findFullZone(request, result.zone());
@@ -399,6 +429,33 @@ record RequestTranslator(GroupContents state, EditPolicy policy) {
       finished.addZones(message);
     }
     return finished.build();
+  }
+
+  /// An undo without a comment gets one that names the reverted change.
+  private String comment(EditRequest request) {
+    if (request.comment().isEmpty()
+        && request.zones().size() == 1
+        && request.zones().getFirst() instanceof ZoneEditRequest.Undo undo) {
+      int serial =
+          undo.serial()
+              .orElseGet(() ->
+                  ChangeSelector.last(state, undo.zone()).orElseThrow().getAfter().getSerial());
+      return "undoes " + Integer.toUnsignedString(serial);
+    }
+    return request.comment();
+  }
+
+  private static void addFormerMarks(
+      io.swarmdns.proto.ZoneResult.Builder message,
+      List<RRsetChange> changes,
+      UpdatedRRsets dynamic) {
+    for (int i = 0; i < changes.size(); i++) {
+      var change = changes.get(i);
+      if (change.before() != null && UpdatedRRsets.tracks(change.type())) {
+        boolean wasDynamic = dynamic.contains(change.owner(), change.type());
+        message.getChangesBuilder().getChangesBuilder(i).setWasDynamic(wasDynamic);
+      }
+    }
   }
 
   private static Optional<ZoneEditRequest.FullZone> findFullZone(EditRequest request, ZoneId zone) {

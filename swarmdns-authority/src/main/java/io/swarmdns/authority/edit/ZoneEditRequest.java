@@ -6,12 +6,14 @@ import io.swarmdns.proto.ZoneFields;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.EditOperation;
+import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.UpdatedRRsets;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -35,6 +37,16 @@ public sealed interface ZoneEditRequest {
 
     public Incremental(ZoneId zone, List<EditOperation> operations) {
       this(zone, operations, Map.of(), Set.of());
+    }
+
+    /// Every step of a timed change writes or deletes the notes of that change.
+    boolean isTimedStep() {
+      return operations.stream()
+          .anyMatch(operation ->
+              NoteKind.TIMED.has(
+                  operation instanceof EditOperation.DeleteRRset deletion
+                      ? deletion.type()
+                      : RestrictedSources.writtenType(operation)));
     }
 
     /// Returns the same edit, in which all written RRsets become dynamic.
@@ -125,8 +137,22 @@ public sealed interface ZoneEditRequest {
   record Removal(ZoneId zone) implements ZoneEditRequest {}
 
   /// Restores the content that the zone had at the given serial, under a new serial.
-  record RollBack(ZoneId zone, int serial) implements ZoneEditRequest {}
+  ///
+  /// @param serial empty for the version before the last change
+  /// @param changeId the request ID that the last change must have; may be empty
+  record RollBack(ZoneId zone, OptionalInt serial, ByteString changeId) implements ZoneEditRequest {
+    public RollBack(ZoneId zone, int serial) {
+      this(zone, OptionalInt.of(serial), ByteString.EMPTY);
+    }
+  }
 
   /// Reverts the one change that produced the given serial, and keeps later changes.
-  record Undo(ZoneId zone, int serial) implements ZoneEditRequest {}
+  ///
+  /// @param serial empty for the last change
+  /// @param changeId the request ID that the change must have; may be empty
+  record Undo(ZoneId zone, OptionalInt serial, ByteString changeId) implements ZoneEditRequest {
+    public Undo(ZoneId zone, int serial) {
+      this(zone, OptionalInt.of(serial), ByteString.EMPTY);
+    }
+  }
 }

@@ -135,6 +135,9 @@ public final class FeatureLevel {
   /// result for each external vault.
   public static final int VAULT_STATES = 13;
 
+  /// The history records which RRsets were dynamic, and a disabled RRset can be dynamic.
+  public static final int DYNAMIC_HISTORY = 13;
+
   /// The highest feature level that this build supports.
   public static final int CURRENT = 13;
 

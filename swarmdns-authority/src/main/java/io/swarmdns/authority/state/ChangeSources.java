@@ -2,6 +2,7 @@ package io.swarmdns.authority.state;
 
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.HistoryRecord.Source;
+import io.swarmdns.zone.store.NoteKind;
 
 /// Determines the source of a change in a zone's history.
 public final class ChangeSources {
@@ -22,6 +23,35 @@ public final class ChangeSources {
 
   public static boolean isChallenge(HistoryRecord change) {
     return isChallenge(change.getAuthor(), change.getComment());
+  }
+
+  /// Returns whether a change came from an UPDATE, a DynDNS client or an ACME client. Below feature
+  /// level 13, only these and the steps of timed changes wrote dynamic RRsets.
+  public static boolean isDynamicUpdate(HistoryRecord change) {
+    if (change.hasDynamic()) {
+      return change.getDynamic();
+    }
+    var rrsets = change.getChanges().getChangesList();
+    return rrsets.stream().anyMatch(rrset -> rrset.getByUpdate())
+        && rrsets.stream().noneMatch(rrset -> NoteKind.TIMED.has(rrset.getType()));
+  }
+
+  /// Returns whether the cluster made a change without a request for it.
+  public static boolean isByCluster(HistoryRecord change) {
+    return switch (of(change)) {
+      case SIGNER, DERIVATION, MOVE, RESTORE, RECOVERY -> true;
+      case CLIENT, UNDELETE, ZONE_FILE, PRIMARY_SERVER, CATALOG, SOURCE_UNSPECIFIED, UNRECOGNIZED ->
+          change.getAutomatic() || isChallenge(change);
+    };
+  }
+
+  /// Returns whether a change made the zone private or public. Earlier releases stored no source,
+  /// so only the comment distinguishes their changes of privacy from moves.
+  public static boolean isPrivacyChange(HistoryRecord change) {
+    return ZoneHistory.keepsRecords(change)
+        && !change.getDeleted()
+        && (change.getSource() == Source.CLIENT
+            || change.getComment().matches("made (private|public)"));
   }
 
   public static Source of(HistoryRecord change) {

@@ -334,6 +334,9 @@ final class ChangesetApplier {
             .setSource(changeset.getSource())
             .setComment(changeset.getComment())
             .setRequestId(changeset.getRequestId());
+    if (changeset.hasDynamic()) {
+      record.setDynamic(changeset.getDynamic());
+    }
     if (result.hasBefore()) {
       record.setBefore(result.getBefore());
       record.setWasPrivate(privateVersions.contains(ZoneMessages.stamp(result.getBefore())));

@@ -12,6 +12,7 @@ import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.DerivedData;
+import io.swarmdns.zone.store.DynamicMarks;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.Ownership;
@@ -80,7 +81,7 @@ final class ForeignRRsets {
     var kept =
         header.getOverwriteDynamic()
             ? uncontested(complete, current, annotations)
-            : current.updated();
+            : DynamicMarks.all(current);
     var merged = TextBesideUpdates.of(complete, current, kept, hasher);
     dynamic = merged.left();
     contradicted =
@@ -98,8 +99,7 @@ final class ForeignRRsets {
         new TimedImport(
             text,
             current,
-            (owner, type) ->
-                patterns.covers(owner, type) || current.updated().contains(owner, type),
+            (owner, type) -> patterns.covers(owner, type) || DynamicMarks.has(current, owner, type),
             hasher);
     timed = Optional.of(decision);
     var changes = decision.changes();
@@ -132,7 +132,7 @@ final class ForeignRRsets {
       ZoneVersion text, ZoneVersion current, ZoneAnnotations annotations) {
     var lookup = new OwnerLookup(hasher);
     var kept = UpdatedRRsets.NONE;
-    for (var key : current.updated().all()) {
+    for (var key : DynamicMarks.all(current).all()) {
       var inFile = DerivedData.authored(text, key.owner(), lookup);
       var declared = inFile.get(key.type());
       var served = DerivedData.authored(current, key.owner(), lookup).get(key.type());

@@ -11,6 +11,7 @@ import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.DerivedData;
+import io.swarmdns.zone.store.DynamicMarks;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.RRsetChange;
@@ -152,7 +153,7 @@ public final class ZoneAnnotations {
   /// Whether a zone file declares this note.
   public static boolean isDeclarable(ZoneVersion zone, DomainName owner, int type) {
     return (NoteKind.COMMENTS.has(type) || NoteKind.DISABLED.has(type))
-        && !zone.updated().contains(owner, NoteKind.recordType(type));
+        && !DynamicMarks.has(zone, owner, NoteKind.recordType(type));
   }
 
   /// Returns the lines for a note, without the times of comments.

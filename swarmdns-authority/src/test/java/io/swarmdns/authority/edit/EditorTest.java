@@ -31,7 +31,9 @@ import io.swarmdns.raft.log.LogStatus;
 import io.swarmdns.raft.log.OutcomeUnknownException;
 import io.swarmdns.raft.log.StubLog;
 import io.swarmdns.zone.check.ZoneTextLoader;
+import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneValidator;
@@ -297,6 +299,27 @@ final class EditorTest {
                 .setUpdate(update)
                 .setFenceIndex(fenceIndex)
                 .build()));
+  }
+
+  @Test
+  void aHistoryFromBeforeFeatureLevel13LacksTheNewFieldsAndCanBeUndone() throws ChangesetRefused {
+    setFeatureLevel(FeatureLevel.DYNAMIC_HISTORY - 1);
+    assertCommitted(edit(anotherAddress(), ByteString.EMPTY));
+    var takeover = anotherAddress();
+    takeover.getOperationsBuilder().setDynamic(true);
+    assertCommitted(edit(takeover, ByteString.EMPTY));
+    var old = state.lastChange(ZoneId.parse(ZONE)).orElseThrow();
+    assertFalse(old.hasDynamic());
+    assertFalse(old.getChanges().getChangesList().stream().anyMatch(it -> it.hasWasDynamic()));
+
+    setFeatureLevel(FeatureLevel.DYNAMIC_HISTORY);
+    var undoLast = ZoneEdit.newBuilder().setUndoLast(true);
+    assertEquals(Refused.Kind.PRECONDITION, refusal(edit(undoLast, ByteString.EMPTY)));
+    assertCommitted(edit(ZoneEdit.newBuilder().setUndo(2), ByteString.EMPTY));
+    assertCommitted(edit(undoLast, ByteString.EMPTY));
+    try (var zone = state.lease(ZoneId.parse(ZONE)).orElseThrow()) {
+      assertTrue(zone.get().updated().contains(DomainName.parse("www." + ZONE), RrType.A));
+    }
   }
 
   @Test

@@ -1,44 +1,38 @@
 package io.swarmdns.zone.store;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
+import java.util.HashSet;
 import java.util.List;
 
-/// Decides which RRsets an edit adds to the zone's [UpdatedRRsets], or removes from them.
-final class DynamicMarks {
+/// Reads the marks of dynamic RRsets. The [UpdatedRRsets] contain only RRsets that are served.
+/// While all records of a dynamic RRset are disabled, a note of the kind [NoteKind#DYNAMIC] is its
+/// mark.
+@Internal
+public final class DynamicMarks {
+  static final RRsetData NOTE = new RRsetData(0, List.of(new byte[] {1}));
+
   private DynamicMarks() {}
 
-  private static boolean isSetBy(ZoneChange edit, DomainName owner, int type) {
-    return edit instanceof ZoneChange.Dynamic
-        || (edit instanceof ZoneChange.AuthoredDynamic(_, var rrsets)
-            && rrsets.contains(new UpdatedRRsets.Key(owner, type)));
+  /// Returns whether an RRset is dynamic, even if it is disabled.
+  public static boolean has(ZoneVersion zone, DomainName owner, int type) {
+    return zone.updated().contains(owner, type) || isDisabled(zone, owner, type);
   }
 
-  /// Marks the changes that make their RRsets dynamic.
-  static List<RRsetChange> marked(ZoneChange edit, List<RRsetChange> changes) {
-    if (!(edit instanceof ZoneChange.Dynamic || edit instanceof ZoneChange.AuthoredDynamic)) {
-      return changes;
-    }
-    return changes.stream()
-        .map(change -> isSetBy(edit, change.owner(), change.type()) ? change.updated() : change)
-        .toList();
+  /// Returns whether an RRset is dynamic, and all of its records are disabled.
+  public static boolean isDisabled(ZoneVersion zone, DomainName owner, int type) {
+    return !NoteKind.isNote(type) && zone.notes().at(owner).containsKey(NoteKind.DYNAMIC.on(type));
   }
 
-  /// Lists each written RRset whose mark must change, because only a listed RRset changes its mark,
-  /// and the data may be the same as before.
-  static void listTakeovers(
-      ZoneVersion base, ZoneDraft draft, ZoneChange edit, List<EditOperation> operations) {
-    for (var operation : operations) {
-      var owner = operation.owner();
-      int type = OverlayEdit.type(operation);
-      boolean writes =
-          operation instanceof EditOperation.SetRRset
-              || operation instanceof EditOperation.AddRecords;
-      if (writes
-          && UpdatedRRsets.tracks(type)
-          && base.updated().contains(owner, type) != isSetBy(edit, owner, type)
-          && !Ownership.of(base, owner, type).isDerived()) {
-        draft.rewrite(owner, type);
-      }
-    }
+  /// Returns the dynamic RRsets, including the disabled ones.
+  public static UpdatedRRsets all(ZoneVersion zone) {
+    var disabled = new HashSet<UpdatedRRsets.Key>();
+    zone.notes()
+        .forEach((owner, type, _) -> {
+          if (NoteKind.DYNAMIC.has(type)) {
+            disabled.add(new UpdatedRRsets.Key(owner, NoteKind.recordType(type)));
+          }
+        });
+    return new UpdatedRRsets(zone.updated().all().plusAll(disabled));
   }
 }

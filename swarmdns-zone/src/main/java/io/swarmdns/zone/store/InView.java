@@ -50,6 +50,7 @@ public record InView<T>(ZoneId zone, T value) {
           ZoneChange.Update _,
           ZoneChange.Authored _,
           ZoneChange.AuthoredDynamic _,
+          ZoneChange.KeepingDynamic _,
           ZoneChange.Dynamic _,
           ZoneChange.Sign _,
           ZoneChange.Privacy _ ->

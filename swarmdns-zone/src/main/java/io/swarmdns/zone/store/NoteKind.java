@@ -1,5 +1,6 @@
 package io.swarmdns.zone.store;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.RrType;
 import java.util.List;
 
@@ -47,11 +48,14 @@ public enum NoteKind {
   FIXED_FAMILY(15),
 
   /// The scheduled and temporary changes of the RRset, one in each record.
-  TIMED(16);
+  TIMED(16),
+  /// The mark of a dynamic RRset whose records are all disabled ([DynamicMarks]).
+  @Internal
+  DYNAMIC(17);
 
   private static final int TYPE_BITS = 16;
 
-  private static final int NUMBER_MAX = 16;
+  private static final int NUMBER_MAX = 17;
 
   /// The highest type number of a note at feature level 10. Use [#isNote] to test a type.
   public static final int TYPE_MAX = (13 << TYPE_BITS) - 1;

@@ -36,7 +36,7 @@ public enum NoteRule {
       case PLAN, HEALTHY, NO_ADDRESSES -> EnumSet.of(INHERITED);
       case VARIANT_SIGNATURES, PLAN_PARTS -> Set.of();
       case PRIVATE -> EnumSet.of(KEPT_BY_IMPORT, KEPT_BY_TRANSFER, RESTORED);
-      case OVERLAY, OVERRIDE, TIMED -> EnumSet.of(KEPT_BY_IMPORT, ROLLED_BACK, RESTORED);
+      case OVERLAY, OVERRIDE, TIMED, DYNAMIC -> EnumSet.of(KEPT_BY_IMPORT, ROLLED_BACK, RESTORED);
       case AUTOMATIC_PTR ->
           type == AutomaticPtrs.SOURCES
               ? EnumSet.of(KEPT_BY_IMPORT, ROLLED_BACK, RESTORED)

@@ -146,7 +146,8 @@ public final class OverlayBuilder {
     marks
         .at(owner)
         .forEach((type, note) -> {
-          if (NoteKind.TIMED.has(type)) {
+          boolean isOwn = marks.at(owner).containsKey(NoteKind.OVERRIDE.on(type));
+          if (NoteKind.TIMED.has(type) || (NoteKind.DYNAMIC.has(type) && isOwn)) {
             notes = notes.with(owner, type, note);
           }
         });

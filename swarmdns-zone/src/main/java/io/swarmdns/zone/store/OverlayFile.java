@@ -111,7 +111,7 @@ public final class OverlayFile {
     var owner = rrset.owner();
     int type = rrset.type();
     var data = rrset.after();
-    if (text.updated().contains(owner, type)
+    if (DynamicMarks.has(text, owner, type)
         || comments.ownRRsets().contains(new OwnRRset(owner, type, /* isHidden= */ true))) {
       return true;
     }
@@ -139,7 +139,7 @@ public final class OverlayFile {
       return true; // The addresses beside the record prevent its inheritance.
     }
     if (!current.isOverlay()) {
-      return text.updated().contains(owner, type)
+      return DynamicMarks.has(text, owner, type)
           || (!notes(text, rrset).isEmpty() && !notes(text, rrset).equals(notes(base, rrset)));
     }
     var present = DerivedData.authored(current, owner, lookup).get(type);

@@ -28,7 +28,7 @@ public enum Ownership {
     if (OverlayRules.isInherited(zone, name, type)) {
       return BASE_ZONE;
     }
-    return zone.updated().contains(name, type) ? UPDATE_CLIENT : AUTHOR;
+    return DynamicMarks.has(zone, name, type) ? UPDATE_CLIENT : AUTHOR;
   }
 
   /// Distinguishes only derived from authored data, for a name whose zone is still being edited.

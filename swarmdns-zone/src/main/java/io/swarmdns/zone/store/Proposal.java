@@ -1,5 +1,6 @@
 package io.swarmdns.zone.store;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
@@ -45,6 +46,17 @@ public final class Proposal implements Proposed {
   /// Like [#version(ZoneId)], for the default view.
   public @Nullable ZoneVersion version(DomainName origin) {
     return version(ZoneId.of(origin));
+  }
+
+  /// Returns the dynamic RRsets that a zone has before this proposal changes it.
+  @Internal
+  public UpdatedRRsets updatedBefore(ZoneId zone) {
+    for (var step : steps) {
+      if (step.zone().equals(zone)) {
+        return step.updatedBefore();
+      }
+    }
+    return UpdatedRRsets.NONE;
   }
 
   /// Returns the existing zones that this proposal makes private or public.

@@ -124,6 +124,8 @@ final class Proposer {
           edit(zone, change, authored.operations(), EditResolver::apply, steps);
       case ZoneChange.AuthoredDynamic(var authored, _) ->
           edit(zone, change, authored.operations(), EditResolver::apply, steps);
+      case ZoneChange.KeepingDynamic(var edit, _) ->
+          edit(zone, change, SteeringEdit.operationsOf(edit), EditResolver::apply, steps);
       case ZoneChange.Dynamic dynamic ->
           edit(zone, change, dynamic.operations(), IgnoredUpdates::applyUnlessIgnored, steps);
       case ZoneChange.Sign sign -> base == null ? noSuchZone(zone) : sign(base, sign, steps);
@@ -218,7 +220,11 @@ final class Proposer {
       Consumer<ZoneDraft> resolve,
       List<ZoneStep> steps) {
     var edit =
-        submitted instanceof ZoneChange.AuthoredDynamic(var authored, _) ? authored : submitted;
+        switch (submitted) {
+          case ZoneChange.AuthoredDynamic(var authored, _) -> authored;
+          case ZoneChange.KeepingDynamic(var inner, _) -> inner;
+          default -> submitted;
+        };
     var base = newest.of(zone);
     if (base == null) {
       return noSuchZone(zone);
@@ -282,9 +288,11 @@ final class Proposer {
       steering.rejectInExternallySignedZone();
     }
     signing.ifPresentOrElse(draft::leaveTo, steering::removeVariantSignatures);
+    var marks = new DynamicMarkEdit(base, draft, submitted);
+    marks.keepMarks(steering.operations());
     // A takeover raises the serial, which would break an external signature.
-    if (isByClient && (!base.isSigned() || signing.isPresent())) {
-      DynamicMarks.listTakeovers(base, draft, submitted, steering.operations());
+    if (!base.isSigned() || signing.isPresent()) {
+      marks.listTakeovers(isByClient ? steering.operations() : List.of());
     }
     overlay.ifPresent(it -> it.finish(edit, nextSerial));
     var changes = draft.changes();
@@ -300,7 +308,7 @@ final class Proposer {
       draft.raiseSerial(nextSerial);
       changes = draft.changes();
     }
-    changes = DynamicMarks.marked(submitted, changes);
+    changes = marks.marked(changes);
     if (signing.isPresent()) {
       try {
         changes = draftSigner.signEdit(base, draft, changes, signing.get());

@@ -66,6 +66,10 @@ record SteeringEdit(ZoneVersion base, ZoneDraft draft, ZoneChange edit) {
   }
 
   List<EditOperation> operations() {
+    return operationsOf(edit);
+  }
+
+  static List<EditOperation> operationsOf(ZoneChange edit) {
     return switch (edit) {
       case ZoneChange.Update update -> update.operations();
       case ZoneChange.Authored authored -> authored.operations();

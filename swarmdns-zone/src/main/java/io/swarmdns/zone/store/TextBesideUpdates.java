@@ -19,13 +19,14 @@ public record TextBesideUpdates(ZoneVersion version, List<RRsetChange> left) {
   /// @param text the zone built from the zone file; this method takes over the caller's reference
   /// @param before the current zone, which the caller keeps alive during the call
   public static TextBesideUpdates of(ZoneVersion text, ZoneVersion before, NameHash hasher) {
-    return of(text, before, before.updated(), hasher);
+    return of(text, before, DynamicMarks.all(before), hasher);
   }
 
   /// @param dynamic the part of the current zone's dynamic RRsets to keep
   public static TextBesideUpdates of(
       ZoneVersion text, ZoneVersion before, UpdatedRRsets dynamic, NameHash hasher) {
-    text.rememberNotes(merge(text.notes(), before.notes()));
+    text.rememberNotes(
+        merge(text.notes(), before.notes().filter(type -> !NoteKind.DYNAMIC.has(type))));
     var merged = withUpdates(text, before, dynamic, hasher);
     var version = merged.version;
     version.rememberNotes(
@@ -44,14 +45,15 @@ public record TextBesideUpdates(ZoneVersion version, List<RRsetChange> left) {
     var kept = UpdatedRRsets.NONE;
     for (var key : dynamic.all()) {
       var data = there.get(key.owner(), key.type());
-      if (data == null
-          || Ownership.of(before, key.owner(), key.type()) != Ownership.UPDATE_CLIENT) {
-        continue;
-      }
-      keepFixedFamily(text, before, key.owner(), key.type());
-      if (!Ownership.of(text, key.owner(), key.type()).isDerived()) {
-        kept = kept.with(key.owner(), key.type());
-        draft.put(key.owner(), key.type(), data);
+      if (DynamicMarks.isDisabled(before, key.owner(), key.type())) {
+        keepDisabled(text, draft, key);
+      } else if (data != null
+          && Ownership.of(before, key.owner(), key.type()) == Ownership.UPDATE_CLIENT) {
+        keepFixedFamily(text, before, key.owner(), key.type());
+        if (!Ownership.of(text, key.owner(), key.type()).isDerived()) {
+          kept = kept.with(key.owner(), key.type());
+          draft.put(key.owner(), key.type(), data);
+        }
       }
     }
     var left = draft.changes();
@@ -66,6 +68,18 @@ public record TextBesideUpdates(ZoneVersion version, List<RRsetChange> left) {
     } finally {
       text.release();
     }
+  }
+
+  /// A disabled dynamic RRset stays disabled, even if the file has records for it.
+  private static void keepDisabled(ZoneVersion text, ZoneDraft draft, UpdatedRRsets.Key key) {
+    var owner = key.owner();
+    var notes = text.notes().with(owner, NoteKind.DYNAMIC.on(key.type()), DynamicMarks.NOTE);
+    if (!Ownership.of(text, owner, key.type()).isDerived()) {
+      draft.put(owner, key.type(), null);
+    }
+    // An ALIAS record supplies the address family that has no records of its own.
+    boolean isFixed = AliasFamilies.isFixed(notes.at(owner), key.type());
+    text.rememberNotes(isFixed ? notes.with(owner, AliasFamilies.FIXED, null) : notes);
   }
 
   /// Keeps the addresses of another writer beside an existing ALIAS record. An export omits these

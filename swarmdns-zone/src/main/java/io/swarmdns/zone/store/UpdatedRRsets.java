@@ -9,8 +9,8 @@ import org.pcollections.PSet;
 
 /// The dynamic RRsets of a zone, which were last written by a DNS UPDATE (RFC 2136), a DynDNS
 /// client or an ACME client. That client owns these RRsets, so reloading the zone file leaves them
-/// unchanged. An RRset is removed from this set when it is deleted, or written by any other means.
-/// Immutable.
+/// unchanged. An RRset is removed from this set when it is deleted, or when another writer sets its
+/// records ([DynamicMarks]). Immutable.
 ///
 /// @param all the owner name and type of each such RRset
 public record UpdatedRRsets(PSet<Key> all) {
@@ -46,7 +46,8 @@ public record UpdatedRRsets(PSet<Key> all) {
   }
 
   /// Every edit changes the SOA record. Signatures and notes belong to the RRset that they cover.
-  static boolean tracks(int type) {
+  @Internal
+  public static boolean tracks(int type) {
     return type != RrType.SOA && type != RrType.RRSIG && !NoteKind.isNote(type);
   }
 }

@@ -1,7 +1,9 @@
 package io.swarmdns.zone.store;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /// A change to one zone, as passed to [ZoneStore#commit] or [ZoneStore#propose].
@@ -99,6 +101,24 @@ public sealed interface ZoneChange {
   record AuthoredDynamic(Authored edit, Set<UpdatedRRsets.Key> rrsets) implements ZoneChange {
     public AuthoredDynamic {
       rrsets = Set.copyOf(rrsets);
+    }
+
+    @Override
+    public DomainName origin() {
+      return edit.origin();
+    }
+  }
+
+  /// Applies an edit in which RRsets stay dynamic if they only get a new TTL, or if their records
+  /// are only disabled or enabled.
+  ///
+  /// @param edit an [Authored] or an [Update] change
+  /// @param marks whether an RRset is dynamic afterwards, where the edit decides this itself
+  @Internal
+  record KeepingDynamic(ZoneChange edit, Map<UpdatedRRsets.Key, Boolean> marks)
+      implements ZoneChange {
+    public KeepingDynamic {
+      marks = Map.copyOf(marks);
     }
 
     @Override

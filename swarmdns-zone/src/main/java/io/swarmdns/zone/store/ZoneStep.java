@@ -11,6 +11,7 @@ final class ZoneStep {
   private final @Nullable VersionStamp predecessor;
   private final @Nullable List<RRsetChange> changes;
   private final boolean changesPrivacy;
+  private final UpdatedRRsets updatedBefore;
   private @Nullable ZoneVersion next;
   private boolean isDerived;
 
@@ -23,6 +24,7 @@ final class ZoneStep {
     predecessor = base == null || base.knownDigest() == null ? null : VersionStamp.of(base);
     this.changes = changes;
     changesPrivacy = base != null && next != null && base.isPrivate() != next.isPrivate();
+    updatedBefore = base == null ? UpdatedRRsets.NONE : base.updated();
     this.next = next;
   }
 
@@ -52,6 +54,10 @@ final class ZoneStep {
   /// Returns the zone's new version, or null if the step removes the zone.
   @Nullable ZoneVersion next() {
     return next;
+  }
+
+  UpdatedRRsets updatedBefore() {
+    return updatedBefore;
   }
 
   boolean changesPrivacy() {

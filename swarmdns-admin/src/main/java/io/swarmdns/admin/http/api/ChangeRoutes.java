@@ -2,6 +2,7 @@ package io.swarmdns.admin.http.api;
 
 import static io.swarmdns.admin.http.Route.RequiredScope.ZONES;
 
+import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.ApiEditSubmitter;
@@ -11,24 +12,20 @@ import io.swarmdns.admin.http.Route;
 import io.swarmdns.admin.rpc.Diagnostics;
 import io.swarmdns.admin.zone.edit.ChangesetExpansion;
 import io.swarmdns.authority.settings.FeatureLevel;
-import io.swarmdns.authority.state.ChangeSources;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.proto.ChangeResult;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.DiffRequest;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.EditRequest;
-import io.swarmdns.proto.HistoryEntry;
-import io.swarmdns.proto.HistoryRecord.Source;
-import io.swarmdns.proto.HistoryRequest;
 import io.swarmdns.proto.ImportHeader;
-import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneFields;
 import io.swarmdns.proto.ZonePlan;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
+import java.util.Base64;
 import java.util.LinkedHashSet;
 import java.util.List;
 
@@ -48,9 +45,9 @@ public final class ChangeRoutes {
             .withRequestType(Changeset.getDescriptor())
             .withReplyType(ChangeResult.getDescriptor()),
         Route.of(
-                "POST zones/{zone}/undo?serial&dry_run&override",
+                "POST zones/{zone}/undo?serial&change_id&dry_run&override",
                 ZONES,
-                "Undoes the change that produced the given serial, or the latest change",
+                "Undoes the change that produced the given serial, or the last change; with 'change_id', only if the change has this request ID",
                 ChangeRoutes::undo)
             .withReplyType(ChangeResult.getDescriptor()),
         Route.of(
@@ -118,26 +115,25 @@ public final class ChangeRoutes {
 
   private static void undo(ApiCall call) throws IOException {
     long serial = call.number("serial", -1);
-    int undone = serial < 0 ? lastUserSerial(call) : (int) serial;
-    var changeset = ApiEditSubmitter.changeset(call.zone(), ZoneEdit.newBuilder().setUndo(undone));
-    commitOrPlan(call, changeset.setComment("undoes " + Integer.toUnsignedString(undone)));
+    var edit = ZoneEdit.newBuilder().setChangeId(changeId(call));
+    if (serial >= 0) {
+      edit.setUndo((int) serial);
+    } else if (call.settings().featureLevel() >= FeatureLevel.DYNAMIC_HISTORY) {
+      edit.setUndoLast(true);
+    } else {
+      throw ApiException.invalid(
+          "parameter 'serial' is required until all nodes are upgraded; see the zone's history");
+    }
+    commitOrPlan(call, ApiEditSubmitter.changeset(call.zone(), edit));
   }
 
-  /// Returns the serial of the latest change that was neither automatic nor made by the signer.
-  private static int lastUserSerial(ApiCall call) {
-    var origin = call.zone().toString();
-    var read = ReadZoneRequest.newBuilder().setOrigin(origin).setLimit(0).setCurrent(true);
-    var zone = call.admin().readZone(read.build()).next().getZone();
-    var history = HistoryRequest.newBuilder().setOrigin(origin).setPageSize(1_000);
-    return call.admin().getHistory(history.build()).getEntriesList().stream()
-        .filter(entry ->
-            !entry.getAutomatic()
-                && !ChangeSources.isChallenge(entry.getAuthor(), entry.getComment())
-                && ChangeSources.of(entry.getSource(), entry.getAuthor(), entry.getComment())
-                    != Source.SIGNER)
-        .map(HistoryEntry::getSerial)
-        .findFirst()
-        .orElse(zone.getSerial());
+  private static ByteString changeId(ApiCall call) {
+    try {
+      return ByteString.copyFrom(Base64.getDecoder().decode(call.parameter("change_id")));
+    } catch (IllegalArgumentException _) {
+      throw ApiException.invalid(
+          "parameter 'change_id' must be the 'request_id' of a history entry, in URL-encoded base64");
+    }
   }
 
   private static void commitOrPlan(ApiCall call, Changeset.Builder changeset) throws IOException {

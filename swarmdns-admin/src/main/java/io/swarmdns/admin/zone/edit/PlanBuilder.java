@@ -169,6 +169,7 @@ public final class PlanBuilder {
       List<RRsetChange> ofName) {
     if (data == null
         || NoteKind.SPELLING.has(change.type())
+        || NoteKind.DYNAMIC.has(change.type())
         || NoteKind.RESTRICTED.has(change.type())) {
       return 0;
     }

@@ -71,7 +71,9 @@ public record PlanHandler(
 
   public EditPlan plan(Actor actor, EditRequest request, EditPlan.Observer observer)
       throws InterruptedException {
-    var changeset = ChangesetExpansion.of(request, cluster.get()).getChangeset();
+    var lastChanges =
+        LastChanges.of(ChangesetExpansion.of(request, cluster.get()).getChangeset(), group.state());
+    var changeset = lastChanges.changeset();
     var plans = new ArrayList<ZonePlan>();
     var effects = new HashMap<String, EffectPreview.Pending>();
     var preview = effectPreview(actor, changeset, PlannedGuards.getDefaultInstance());
@@ -113,6 +115,7 @@ public record PlanHandler(
       }
     }
     for (var plan : plans) {
+      lastChanges.addTo(plan.summary());
       plan.complete(
           effects.getOrDefault(plan.summary().getOrigin(), EffectPreview.Pending.NONE).complete());
     }

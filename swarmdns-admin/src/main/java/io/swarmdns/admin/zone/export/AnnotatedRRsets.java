@@ -8,6 +8,7 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.store.CommentPairing;
+import io.swarmdns.zone.store.DynamicMarks;
 import io.swarmdns.zone.store.NodeNames;
 import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.NoteKind;
@@ -133,6 +134,8 @@ public final class AnnotatedRRsets {
                 .sorted(Comparator.comparingInt(RRsetComment::getPlace))
                 .toList())
         .setOverridden(all.containsKey(NoteKind.OVERRIDE.on(type)))
-        .setByUpdate(Ownership.of(zone, owner, type) == Ownership.UPDATE_CLIENT);
+        .setByUpdate(
+            Ownership.of(zone, owner, type) == Ownership.UPDATE_CLIENT
+                || DynamicMarks.isDisabled(zone, owner, type));
   }
 }

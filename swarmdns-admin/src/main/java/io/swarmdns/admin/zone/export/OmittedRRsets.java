@@ -5,6 +5,7 @@ import io.swarmdns.authority.settings.IgnorePatterns;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.store.DynamicMarks;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.UpdatedRRsets;
@@ -26,7 +27,7 @@ final class OmittedRRsets {
 
   OmittedRRsets(ZoneVersion zone, IgnorePatterns patterns, NameHash hasher) {
     this.zone = zone;
-    dynamic = zone.updated().all().minus(new UpdatedRRsets.Key(zone.origin(), RrType.NS));
+    dynamic = DynamicMarks.all(zone).all().minus(new UpdatedRRsets.Key(zone.origin(), RrType.NS));
     patterns
         .select(zone, hasher)
         .forEach(rrset ->

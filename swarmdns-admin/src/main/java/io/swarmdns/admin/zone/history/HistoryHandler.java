@@ -6,6 +6,7 @@ import io.swarmdns.admin.rpc.HistoryAccess;
 import io.swarmdns.admin.rpc.ZoneNotFound;
 import io.swarmdns.admin.zone.edit.ChangeWarnings;
 import io.swarmdns.admin.zone.edit.CommentDiff;
+import io.swarmdns.admin.zone.edit.HistoryEntries;
 import io.swarmdns.admin.zone.edit.PlanBuilder;
 import io.swarmdns.admin.zone.edit.ViewWarnings;
 import io.swarmdns.authority.state.ChangeSources;
@@ -15,7 +16,6 @@ import io.swarmdns.authority.submit.RrsigLookup;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.peer.channel.ResponseStream;
 import io.swarmdns.proto.DiffRequest;
-import io.swarmdns.proto.HistoryEntry;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.HistoryReply;
 import io.swarmdns.proto.HistoryRequest;
@@ -64,7 +64,7 @@ public record HistoryHandler(
       var record = newestFirst.get(i);
       boolean again = i + 1 < newestFirst.size() && newestFirst.get(i + 1).getDeleted();
       reply.addEntries(
-          entry(record)
+          HistoryEntries.of(record)
               .setRrsetsAuthored(rrsetsAuthored(zone, record))
               .setCreated(again || !record.hasBefore()));
     }
@@ -104,33 +104,6 @@ public record HistoryHandler(
       }
     }
     return newestFirst.size();
-  }
-
-  private static HistoryEntry.Builder entry(HistoryRecord record) {
-    return HistoryEntry.newBuilder()
-        .setSerial(record.getAfter().getSerial())
-        .setSerialBefore(record.getBefore().getSerial())
-        .setTimeMillis(record.getTimeMillis())
-        .setAuthor(record.getAuthor())
-        .setComment(record.getComment())
-        .setRrsetsChanged(rrsetsChanged(record))
-        .setWholeZone(!record.hasChanges())
-        .setRequestId(record.getRequestId())
-        .setDeleted(record.getDeleted())
-        .setAutomatic(record.getAutomatic() || ChangeSources.isChallenge(record))
-        .setSource(ChangeSources.of(record));
-  }
-
-  private static int rrsetsChanged(HistoryRecord record) {
-    var changes = record.getChanges().getChangesList();
-    return (int)
-        changes.stream()
-            .map(change -> change.getType())
-            .filter(type ->
-                !NoteKind.isDerived(type)
-                    && !NoteKind.FIXED_FAMILY.has(type)
-                    && !NoteKind.OVERRIDE.has(type))
-            .count();
   }
 
   private int rrsetsAuthored(ZoneId zone, HistoryRecord record) {

@@ -1,0 +1,95 @@
+package io.swarmdns.authority.edit;
+
+import io.swarmdns.authority.timed.TimedChange;
+import io.swarmdns.authority.timed.TimedNotes;
+import io.swarmdns.proto.HistoryRecord;
+import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.store.UpdatedRRsets;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the steps of a timed change in a zone's history.
+///
+/// @param data returns the authored changes of a history record
+record TimedHistory(Function<HistoryRecord, List<RRsetChange>> data) {
+
+  /// Returns the history records that an undo of one record reverts, newest first. A scheduled
+  /// change that has finished is undone as a whole, because undoing one step would leave a lowered
+  /// TTL and a stopped change.
+  ///
+  /// @param history newest first
+  List<HistoryRecord> stepsToUndo(HistoryRecord selected, List<HistoryRecord> history) {
+    var id = changeOf(selected);
+    if (id.isEmpty()) {
+      return List.of(selected);
+    }
+    var steps = history.stream().filter(step -> changeOf(step).equals(id)).toList();
+    return !steps.isEmpty() && hasFinished(id.get(), steps) ? steps : List.of(selected);
+  }
+
+  /// Whether the history has all steps of a scheduled change that has ended with its new records.
+  private boolean hasFinished(String id, List<HistoryRecord> steps) {
+    var stored = parts(steps.getLast(), id, RRsetChange::after);
+    boolean isComplete =
+        parts(steps.getLast(), id, RRsetChange::before).isEmpty()
+            && parts(steps.getFirst(), id, RRsetChange::after).isEmpty();
+    return isComplete
+        && stored.stream().noneMatch(TimedChange::isTemporary)
+        && changeRecords(steps);
+  }
+
+  /// A cancelled change has left the records as they were.
+  private boolean changeRecords(List<HistoryRecord> steps) {
+    var newest = new HashMap<UpdatedRRsets.Key, RRsetChange>();
+    var net = new HashMap<UpdatedRRsets.Key, Boolean>();
+    for (var step : steps) {
+      for (var change : data.apply(step)) {
+        var key = new UpdatedRRsets.Key(change.owner(), change.type());
+        var result = newest.computeIfAbsent(key, _ -> change).after();
+        net.put(
+            key, !NoteKind.TIMED.has(change.type()) && !Objects.equals(change.before(), result));
+      }
+    }
+    return net.containsValue(true);
+  }
+
+  private List<TimedChange> parts(
+      HistoryRecord step, String id, Function<RRsetChange, @Nullable RRsetData> side) {
+    return data.apply(step).stream()
+        .filter(change -> NoteKind.TIMED.has(change.type()))
+        .flatMap(note -> TimedNotes.parts(note.owner(), note.type(), side.apply(note)).stream())
+        .filter(part -> part.id().equals(id))
+        .toList();
+  }
+
+  /// Returns the ID of the timed change of which a history record is a step. Returns empty if the
+  /// record also changes anything else, as a rollback can.
+  Optional<String> changeOf(HistoryRecord step) {
+    if (step.getChanges().getChangesList().stream()
+        .noneMatch(it -> NoteKind.TIMED.has(it.getType()))) {
+      return Optional.empty();
+    }
+    var ids = new HashSet<String>();
+    var timed = new HashSet<UpdatedRRsets.Key>();
+    var changed = new HashSet<UpdatedRRsets.Key>();
+    for (var change : data.apply(step)) {
+      var key = new UpdatedRRsets.Key(change.owner(), NoteKind.recordType(change.type()));
+      changed.add(key);
+      if (NoteKind.TIMED.has(change.type())) {
+        timed.add(key);
+        var before = TimedNotes.parts(change.owner(), change.type(), change.before());
+        var after = TimedNotes.parts(change.owner(), change.type(), change.after());
+        before.stream().filter(part -> !after.contains(part)).forEach(part -> ids.add(part.id()));
+        after.stream().filter(part -> !before.contains(part)).forEach(part -> ids.add(part.id()));
+      }
+    }
+    return ids.size() == 1 && timed.equals(changed) ? ids.stream().findFirst() : Optional.empty();
+  }
+}
