@@ -36,6 +36,7 @@ import io.swarmdns.admin.zone.ZoneMoveHandler;
 import io.swarmdns.admin.zone.batch.BatchHandler;
 import io.swarmdns.admin.zone.batch.BatchItemHandler;
 import io.swarmdns.admin.zone.imports.ImportHandler;
+import io.swarmdns.admin.zone.plan.PlanUpload;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.CheckSigningRequest;
 import io.swarmdns.proto.CheckZoneRequest;
@@ -115,7 +116,8 @@ record ZoneAdminOperations(
     rows.streaming(
             AdminGrpc.getGetDiffMethod(),
             READ,
-            (_, request, responses) -> groups.current().history().diff(request, responses))
+            (actor, request, responses) ->
+                groups.current().history().diff(actor, request, responses))
         .routeByZone(DiffRequest::getOrigin)
         .httpAt("GET zones/{zone}/diff");
   }
@@ -150,6 +152,12 @@ record ZoneAdminOperations(
         .routeByGroup(ZoneRouting::groupOfImport)
         .httpAt("PUT zones/{zone}/import");
 
+    rows.upload(
+            AdminGrpc.getCheckPlanMethod(),
+            PREVIEW,
+            new PlanUpload.Handler(context, groups, rows.calls())::start)
+        .routeByGroup((_, first) -> first.getGroup())
+        .noHttp("the preview of a changeset judges its zones as one change");
     // Each item of a batch is authorized separately, with the permission of the corresponding
     // single call.
     var batches = new BatchHandler(context, groups, new BatchItemHandler(context, rows, moves));

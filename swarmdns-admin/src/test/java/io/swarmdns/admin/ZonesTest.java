@@ -210,8 +210,7 @@ class ZonesTest {
         plan(
             edit.clone().setOperations(Operations.newBuilder().addOperations(remove("mail", "A"))));
     assertTrue(
-        gone.toString().contains("MX target mail.example. has no A or AAAA record"),
-        gone.toString());
+        gone.toString().contains("the target mail.example. does not exist"), gone.toString());
     var replaced =
         plan(
             edit.clone()

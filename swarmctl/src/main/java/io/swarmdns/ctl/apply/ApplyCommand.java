@@ -182,12 +182,7 @@ public final class ApplyCommand extends PreviewCommand {
               + "; nothing was changed");
     }
     var forecast = new ZoneForecast(plans);
-    // A single import changes nothing if it fails, and the node's refusal has more details.
-    var refusal =
-        forecast
-            .refusals()
-            .filter(
-                _ -> settings.isPresent() || changedZones().size() + steering.changes().size() > 1);
+    var refusal = refusal();
     if (refusal.isPresent()) {
       writeJson(session, (_, _) -> {});
       throw CommandFailure.refused(refusal.get() + "; nothing was changed");
@@ -216,8 +211,8 @@ public final class ApplyCommand extends PreviewCommand {
       writeJson(session, (_, _) -> {});
       return ExitCode.FAILED;
     }
-    if (!yes.given() && settings.isPresent()) {
-      new ZoneForecast(plans).requireCurrent(session);
+    if (!yes.given()) {
+      requireCurrent(session);
     }
     var results = new LinkedHashMap<String, Result>();
     var code =
@@ -229,6 +224,25 @@ public final class ApplyCommand extends PreviewCommand {
         (zone, json) ->
             Optional.ofNullable(results.get(zone)).ifPresent(result -> result(json, result)));
     return code;
+  }
+
+  /// Repeats the checks after a prompt, which may have waited for a long time.
+  private void requireCurrent(CommandSession session) throws InterruptedException {
+    if (settings.isPresent()) {
+      new ZoneForecast(plans).requireCurrent(session);
+    }
+    judge(session);
+    var refusal = refusal();
+    if (refusal.isPresent()) {
+      throw CommandFailure.refused(refusal.get() + " now; nothing was changed");
+    }
+  }
+
+  private Optional<String> refusal() {
+    // A single import changes nothing if it fails, and the node's refusal has more details.
+    return new ZoneForecast(plans)
+        .refusals()
+        .filter(_ -> settings.isPresent() || changedZones().size() + steering.changes().size() > 1);
   }
 
   /// Some settings must precede the zones, and others are safe only after them.
@@ -266,7 +280,7 @@ public final class ApplyCommand extends PreviewCommand {
       throws InterruptedException {
     steering.commit(session);
     var wanted = changedZones();
-    for (var phase : order.phases()) {
+    for (var phase : order.steps()) {
       if (results.values().stream().allMatch(Result::allowsMore)) {
         commitPhase(session, order, readyImports(session, order, phase), wanted.size(), results);
       }
@@ -282,14 +296,13 @@ public final class ApplyCommand extends PreviewCommand {
       CommandSession session, ImportOrder order, List<ZoneFilePlan> phase) {
     var ready = new ArrayList<ZoneFilePlan>();
     for (var file : phase) {
-      order
-          .missingBefore(file)
-          .ifPresentOrElse(
-              zone ->
-                  session.warn(
-                      "%s was not created, because it could receive the updates for the missing zone %s"
-                          .formatted(file.header().getOrigin(), zone)),
-              () -> ready.add(file));
+      var obstacle = order.obstacle(file);
+      if (obstacle.isPresent()) {
+        session.warn(obstacle.get());
+        order.recordFailure(file);
+      } else {
+        ready.add(file);
+      }
     }
     return ready;
   }
@@ -306,7 +319,10 @@ public final class ApplyCommand extends PreviewCommand {
         session,
         "committed",
         phase.size(),
-        phase.stream().map(ZoneFilePlan::toTolerantImport).iterator(),
+        phase.stream()
+            .map(
+                file -> order.hasFailure() ? file.toTolerantImport() : wholePlan.judgedImport(file))
+            .iterator(),
         call -> item(session, call, BatchItem.Builder::setImport),
         (call, ofBatch) -> {
           var file = plans.next();

@@ -8,16 +8,21 @@ import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.ListGrantsRequest;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /// Orders the imports of `swarmctl apply`. A new internal zone precedes the new zones that it
-/// shadows, which would otherwise receive its dynamic updates in between. Not thread-safe.
+/// shadows, which would otherwise receive its dynamic updates in between. Apart from that, each
+/// zone follows the zones that its plan depends on. Not thread-safe.
 final class ImportOrder {
   private enum Phase {
     /// A change of the base zone would raise an overlay's serial, and so invalidate its preview.
@@ -50,28 +55,60 @@ final class ImportOrder {
   /// Maps a domain name to an internal zone at or below that name whose creation failed.
   private final Map<DomainName, ZoneId> missingZones = new HashMap<>();
 
+  /// The zones that were rejected or skipped.
+  private final Set<String> failed = new HashSet<>();
+
   ImportOrder(List<ZoneFilePlan> files) {
     phases =
         files.stream().collect(Collectors.groupingBy(Phase::of, TreeMap::new, Collectors.toList()));
   }
 
-  /// The imports of one phase may run concurrently.
-  Collection<List<ZoneFilePlan>> phases() {
-    return phases.values();
+  /// The imports of one step may run concurrently.
+  List<List<ZoneFilePlan>> steps() {
+    var steps = new ArrayList<List<ZoneFilePlan>>();
+    for (var phase : phases.values()) {
+      var files = new HashMap<String, ZoneFilePlan>();
+      var dependencies = new LinkedHashMap<String, List<String>>();
+      for (var file : phase) {
+        var summary = file.plan().summary();
+        files.put(summary.getOrigin(), file);
+        dependencies.put(summary.getOrigin(), summary.getDependsOnList());
+      }
+      for (var layer : DependencyLayers.of(dependencies)) {
+        steps.add(layer.stream().map(files::get).map(Objects::requireNonNull).toList());
+      }
+    }
+    return steps;
+  }
+
+  boolean hasFailure() {
+    return !failed.isEmpty();
   }
 
   void recordFailure(ZoneFilePlan file) {
+    failed.add(file.plan().summary().getOrigin());
     if (isNew(file) && Phase.of(file) != Phase.OTHER) {
       var zone = id(file);
       zone.origin().upwards().forEach(name -> missingZones.put(name, zone));
     }
   }
 
-  /// Returns an internal zone that should exist before this import, but could not be created.
-  Optional<ZoneId> missingBefore(ZoneFilePlan file) {
-    return missingZones.isEmpty() || !isNew(file)
-        ? Optional.empty()
-        : Optional.ofNullable(missingZones.get(id(file).origin()));
+  /// Explains why an import must be skipped after the failure of an earlier one.
+  Optional<String> obstacle(ZoneFilePlan file) {
+    var zone = file.header().getOrigin();
+    var missing =
+        missingZones.isEmpty() || !isNew(file) ? null : missingZones.get(id(file).origin());
+    if (missing != null) {
+      return Optional.of(
+          "%s was not created, because it could receive the updates for the missing zone %s"
+              .formatted(zone, missing));
+    }
+    return file.plan().summary().getDependsOnList().stream()
+        .filter(failed::contains)
+        .findFirst()
+        .map(earlier ->
+            "%s was not changed, because it depends on the change of %s, which was not committed"
+                .formatted(zone, earlier));
   }
 
   /// No order is safe for a new overlay of a new base zone that accepts updates from its start.
@@ -99,7 +136,7 @@ final class ImportOrder {
         phases.getOrDefault(Phase.AFTER_BASE, List.of()).stream()
             .map(file -> ZoneOrigins.origin(file.header().getOrigin()))
             .collect(Collectors.toSet());
-    return phases().stream()
+    return phases.values().stream()
         .flatMap(List::stream)
         .filter(file -> isNew(file) && origins.contains(file.header().getOrigin()))
         .map(ImportOrder::id)

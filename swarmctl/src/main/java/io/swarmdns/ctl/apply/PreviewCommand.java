@@ -70,6 +70,7 @@ abstract class PreviewCommand extends SwarmCommand {
   private boolean overwriteDynamic;
 
   final List<ZoneFilePlan> plans = new ArrayList<>();
+  WholePlan wholePlan = new WholePlan(List.of());
   SteeringFiles steering = SteeringFiles.NONE;
   Optional<SettingsPlan> settings = Optional.empty();
 
@@ -111,6 +112,9 @@ abstract class PreviewCommand extends SwarmCommand {
               converter.steering(),
               changeTypes);
       planZones(session, texts);
+      wholePlan = new WholePlan(changedZones());
+      judge(session);
+      wholePlan.print(session);
       reportSkipped(session);
       long broken = plans.stream().filter(each -> each.plan().refused() != null).count();
       if (broken > 0) {
@@ -129,6 +133,12 @@ abstract class PreviewCommand extends SwarmCommand {
       }
       return finish(session);
     }
+  }
+
+  /// Completes the plans with the effects that the zones have together.
+  final void judge(CommandSession session) throws InterruptedException {
+    wholePlan.judge(session);
+    plans.replaceAll(wholePlan::completed);
   }
 
   private void checkSelection(CommandSession session, Selection selection) throws IOException {
@@ -208,6 +218,7 @@ abstract class PreviewCommand extends SwarmCommand {
       var header =
           header(file)
               .setStoredIgnore(true)
+              .setInPlan(texts.size() > 1)
               .setOverwriteDynamic(overwriteDynamic)
               .setPlannedBase(
                   !ZoneOrigins.view(file.zone()).isEmpty()

@@ -76,6 +76,7 @@ public record ChangesetCall(Changeset changeset, Wait level, RequestId requestId
         .setChangeset(
             changeset.toBuilder().setRequestId(requestId.bytes()).setMadeMillis(createdMillis))
         .setWait(level)
+        .setReportWarnings(true)
         .setWaitMillis(Math.max(1, (int) liveWait.toMillis()))
         .build();
   }

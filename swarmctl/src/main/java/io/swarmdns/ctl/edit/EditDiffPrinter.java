@@ -52,15 +52,22 @@ public record EditDiffPrinter(CommandSession session) {
     }
     for (ZoneSerial zone : committed.getZonesList()) {
       if (!zone.getRemoved()) {
-        var _ = new Backoff(WAIT_MAX).await(() -> tryPrint(zone, output), isPrinted -> isPrinted);
+        var _ =
+            new Backoff(WAIT_MAX)
+                .await(() -> tryPrint(committed, zone, output), isPrinted -> isPrinted);
       }
     }
     session.terminal().err().flush();
   }
 
-  private boolean tryPrint(ZoneSerial zone, Output output) throws InterruptedException {
+  private boolean tryPrint(Committed committed, ZoneSerial zone, Output output)
+      throws InterruptedException {
     var request =
-        DiffRequest.newBuilder().setOrigin(zone.getOrigin()).setToSerial(zone.getSerial()).build();
+        DiffRequest.newBuilder()
+            .setOrigin(zone.getOrigin())
+            .setToSerial(zone.getSerial())
+            .setWithoutWarnings(committed.getReportsWarnings())
+            .build();
     var summary = PlanSummary.getDefaultInstance();
     var lines = new ArrayList<String>();
     try (var pieces = session.cluster().stream(admin -> admin.getDiff(request))) {

@@ -169,6 +169,7 @@ public final class EditOptions {
             .setWait(level())
             .setComment(comment)
             .setFileName(fileName)
+            .setReportWarnings(true)
             .addAllOverride(override.guards());
     if (ifSerial != null) {
       header.setExpectedSerial(ifSerial);

@@ -160,6 +160,8 @@ public final class EditRunner implements EditSubmitter.Listener {
         session.warn(
             message.getImporting().getWarningsList().stream().filter(warned::add).toList(), "");
       }
+    }
+    for (var message : messages) {
       if (message.hasCommitted()) {
         committed(message.getCommitted());
         return new SubmissionResult.Done(

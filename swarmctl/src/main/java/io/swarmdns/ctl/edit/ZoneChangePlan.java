@@ -90,6 +90,14 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
     return new ZoneChangePlan(summary, null, lines);
   }
 
+  /// Prints the effects of a zone whose diff has been printed earlier.
+  public static void printEffects(CommandSession session, PlanSummary summary) {
+    if (!session.isJson() && summary.getEffects().getSerializedSize() > 0) {
+      session.note("effects in " + summary.getOrigin() + ":");
+      new EffectOutput(summary.getEffects()).print(session);
+    }
+  }
+
   private static void add(CommandSession session, String text, List<String> lines) {
     if (session.isJson()) {
       text.lines().limit(LINES_MAX - lines.size()).forEach(lines::add);

@@ -59,7 +59,9 @@ public record ZoneFilePlan(ImportHeader header, ZoneFileUpload text, ZoneChangeP
             .clearPlannedBase()
             .clearPlannedView()
             .clearPlannedPrivate()
-            .clearPlannedGuards();
+            .clearPlannedGuards()
+            .clearInPlan()
+            .clearReportWarnings(); // The preview has shown them.
     if (summary.getZoneIsNew()) {
       fixed.setMustBeNew(true).clearExpectedSerial();
     } else {

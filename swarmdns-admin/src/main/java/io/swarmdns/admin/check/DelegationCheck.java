@@ -1,9 +1,10 @@
 package io.swarmdns.admin.check;
 
+import io.swarmdns.admin.finding.FindingList;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.authority.client.DelegationClient.Delegation;
 import io.swarmdns.authority.client.TransferFailed;
-import io.swarmdns.authority.guard.RecordTarget;
+import io.swarmdns.authority.guard.Dependencies;
 import io.swarmdns.authority.state.ZoneTargetLookup;
 import io.swarmdns.proto.ZoneFinding.Severity;
 import io.swarmdns.zone.name.DomainName;
@@ -39,13 +40,13 @@ record DelegationCheck(
   void run() {
     var checks = new ArrayList<Runnable>();
     checks.add(this::checkParent);
-    RecordTarget.forEach(
-        zone,
-        record -> {
-          if (record.type() == RrType.NS && checks.size() <= CHILD_SERVERS_MAX) {
-            checks.add(() -> checkServer(record.owner(), record.target()));
-          }
-        });
+    var records = new Dependencies(zone, context.state().hasher());
+    records.forEach(record -> {
+      boolean isServer = record.type() == RrType.NS && !records.isOccluded(record.owner());
+      if (isServer && checks.size() <= CHILD_SERVERS_MAX) {
+        checks.add(() -> checkServer(record.owner(), record.target()));
+      }
+    });
     if (checks.size() > CHILD_SERVERS_MAX) {
       apex(FindingList.LAME)
           .unknown("only the first " + CHILD_SERVERS_MAX + " NS records were checked");

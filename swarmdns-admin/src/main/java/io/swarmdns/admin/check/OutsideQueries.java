@@ -1,11 +1,14 @@
 package io.swarmdns.admin.check;
 
+import io.swarmdns.admin.finding.OutsideHosts;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.authority.client.DelegationClient;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.client.StubResolver;
 import io.swarmdns.authority.client.TransferFailed;
+import io.swarmdns.cluster.stats.Resolution;
+import io.swarmdns.proto.NameLookupReply.Kind;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
@@ -28,7 +31,7 @@ import java.util.stream.Stream;
 
 /// Sends all queries of one external check, and so enforces privacy, the address restrictions and
 /// the time limit. Blocks; thread-safe.
-final class OutsideQueries {
+final class OutsideQueries implements OutsideHosts {
   private static final Duration TIME_MAX = Duration.ofSeconds(15);
   private static final int CONCURRENT_MAX = 32;
 
@@ -115,6 +118,23 @@ final class OutsideQueries {
                     .flatMap(answer -> answer.records().stream())));
     hosts.put(name, host);
     return host;
+  }
+
+  @Override
+  public Map<DomainName, Resolution> resolve(Set<DomainName> names) {
+    var results = new ConcurrentHashMap<DomainName, Resolution>();
+    inParallel(names, name -> results.put(name, resolution(name)));
+    return results;
+  }
+
+  private Resolution resolution(DomainName name) {
+    try {
+      var host = host(name);
+      var kind = host.addresses().isEmpty() ? Kind.NO_ADDRESS : Kind.ADDRESS;
+      return new Resolution(host.exists() ? kind : Kind.NXDOMAIN, "");
+    } catch (IOException e) {
+      return new Resolution(Kind.UNKNOWN, String.valueOf(e.getMessage()));
+    }
   }
 
   static Set<InetAddress> addresses(Stream<byte[]> records) throws IOException {

@@ -1,20 +1,22 @@
 package io.swarmdns.admin.check;
 
-import com.google.protobuf.ByteString;
 import io.grpc.Status;
-import io.swarmdns.admin.guard.ClusterNames;
+import io.swarmdns.admin.finding.FindingList;
+import io.swarmdns.admin.finding.OutsideHosts;
+import io.swarmdns.admin.finding.ZoneChecker;
+import io.swarmdns.admin.lookup.ClusterView;
+import io.swarmdns.admin.lookup.StoredNames;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.admin.rpc.Diagnostics;
 import io.swarmdns.admin.rpc.ZoneNotFound;
 import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.admin.stats.AnswerUsage;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
 import io.swarmdns.admin.zone.edit.ViewWarnings;
 import io.swarmdns.authority.guard.EffectText;
-import io.swarmdns.authority.guard.RRsetErrors;
-import io.swarmdns.authority.guard.RecordTarget;
+import io.swarmdns.authority.state.PlannedZone;
+import io.swarmdns.authority.state.PlannedZones;
 import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.CheckZoneRequest;
@@ -23,20 +25,19 @@ import io.swarmdns.proto.RRsetKey;
 import io.swarmdns.proto.ZoneFinding;
 import io.swarmdns.proto.ZoneFinding.Severity;
 import io.swarmdns.proto.ZoneFindings;
-import io.swarmdns.zone.check.Finding;
-import io.swarmdns.zone.check.StoredZoneChecks;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.steer.HealthCheck.Reach;
 import io.swarmdns.zone.store.ZoneVersion;
-import io.swarmdns.zone.text.Problem;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /// Handles `swarmctl zone check` for one zone. Blocks.
 public record ZoneCheckHandler(AdminContext context, GroupHandlerRegistry groups) {
+  /// The limit for each severity.
+  private static final int FINDINGS_MAX = 1_000;
+
   private static final Comparator<ZoneFinding> ORDER =
       Comparator.comparing(ZoneFinding::getUsage, EffectText.BUSIEST_FIRST)
           .thenComparing(ZoneFinding::getSeverity)
@@ -51,7 +52,7 @@ public record ZoneCheckHandler(AdminContext context, GroupHandlerRegistry groups
     if (!context.locator().isKnown(id)) {
       throw ZoneNotFound.failure(context.locator(), id);
     }
-    var findings = new FindingList();
+    var findings = new FindingList(id, FINDINGS_MAX);
     try (var zone = groups.current().group().store().lease(id).orElse(null)) {
       if (zone == null) {
         findings
@@ -62,12 +63,12 @@ public record ZoneCheckHandler(AdminContext context, GroupHandlerRegistry groups
             request.getExternal() ? outside(actor, id, findings) : Optional.<OutsideQueries>empty();
         outside.ifPresent(
             queries -> new DelegationCheck(context, zone.get(), queries, findings).run());
-        checkRecords(actor, zone.get(), outside, findings);
+        checkRecords(zone.get(), outside.isPresent() ? outside.get() : OutsideHosts.NONE, findings);
         checkSettings(id, findings);
       }
     }
     var reply = findings.toMessage();
-    reply.getFindingsBuilderList().forEach(finding -> finding.setZone(id.toString()));
+
     if (!request.getWithoutUsage()) {
       addUsage(actor, id, reply);
     }
@@ -95,50 +96,16 @@ public record ZoneCheckHandler(AdminContext context, GroupHandlerRegistry groups
         new OutsideQueries(context, resolver, actor.scope().all() ? Reach.ANY : Reach.PUBLIC_ONLY));
   }
 
-  private void checkRecords(
-      Actor actor, ZoneVersion zone, Optional<OutsideQueries> outside, FindingList findings) {
-    var stored = StoredZoneChecks.of(zone, context.clock().instant(), context.state().hasher());
-    if (Math.max(stored.ofRecords().size(), stored.ofMail().size())
-        >= StoredZoneChecks.FINDINGS_MAX) {
-      findings.markIncomplete();
+  private void checkRecords(ZoneVersion zone, OutsideHosts outside, FindingList findings) {
+    try (var pinned = new PlannedZones(context.state())) {
+      // The targets inside the zone are looked up in the version that is being checked.
+      pinned.addVersions(zone.id(), PlannedZone.Kind.CHANGED, zone, zone);
+      var stored = new StoredNames(context, groups.lookups(), Optional.empty());
+      var view =
+          new ClusterView(stored, pinned, PlannedZone.Side.AFTER, ZoneVisibility.ofCaller(context));
+      new ZoneChecker(view, context.state().hasher(), outside, findings)
+          .checkAll(zone, context.clock().instant());
     }
-    stored.ofMail().forEach(finding -> add("mail-policy", finding, findings));
-    var ofTargets = new ConcurrentHashMap<RecordTarget, Finding>();
-    for (var finding : stored.ofRecords()) {
-      Optional.ofNullable(finding.data())
-          .flatMap(rdata ->
-              RecordTarget.of(
-                  finding.owner(),
-                  finding.type(),
-                  ByteString.copyFrom(rdata.duplicate()).toByteArray()))
-          .ifPresentOrElse(
-              target -> ofTargets.put(target, finding), () -> add("record", finding, findings));
-    }
-    new DanglingTargets(
-            context,
-            zone.id(),
-            lookup -> groups.lookups().inAnyGroup(actor, lookup),
-            outside,
-            findings,
-            ofTargets)
-        .check(zone);
-    var names =
-        new ClusterNames(context, groups.lookups(), zone.id(), ZoneVisibility.ofCaller(context));
-    new IncludeAndDsChecks(new RRsetErrors(names), findings).check(zone);
-    names
-        .unavailable()
-        .forEach(text -> findings.about("not-checked", zone.origin(), 0).unknown(text));
-    ofTargets.values().forEach(finding -> add("record", finding, findings));
-  }
-
-  private static void add(String code, Finding finding, FindingList findings) {
-    findings
-        .about(code, finding.owner(), finding.type())
-        .ofRecord(Diagnostics.data(finding))
-        .add(
-            finding.severity() == Problem.Severity.ERROR ? Severity.ERROR : Severity.WARNING,
-            finding.message(),
-            finding.advice());
   }
 
   private void checkSettings(ZoneId id, FindingList findings) {

@@ -1,48 +1,66 @@
 package io.swarmdns.admin.guard;
 
+import io.swarmdns.admin.finding.NewFindings;
+import io.swarmdns.admin.lookup.PlannedReferences;
+import io.swarmdns.admin.lookup.StoredNames;
 import io.swarmdns.admin.rpc.AdminContext;
-import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.admin.stats.AnswerUsage;
 import io.swarmdns.admin.stats.NeededRecords;
 import io.swarmdns.admin.stats.RRsetReferences;
 import io.swarmdns.authority.guard.ChangeImpact;
-import io.swarmdns.authority.state.GuardServices;
 import io.swarmdns.authority.state.GuardServices.Assessment;
 import io.swarmdns.authority.state.GuardServices.Inquiry;
 import io.swarmdns.authority.state.GuardServices.Usage;
+import io.swarmdns.authority.state.PlannedZones;
 import io.swarmdns.proto.NameReference;
 import io.swarmdns.proto.RRsetKey;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/// Examines the statistics and the other zones for one change, on behalf of a preview or the
-/// guards. Blocks.
-record ChangeAssessor(AdminContext context, NameLookups lookups) {
+/// Examines the statistics and the other zones for the zones of one request, on behalf of a preview
+/// or the guards. Blocks; not thread-safe.
+final class ChangeAssessor {
+  private final AdminContext context;
+  private final StoredNames stored;
+  private final PlannedZones plan;
+  private final Predicate<ZoneId> isReadable;
+  private final PlannedReferences planned;
+  private final NewFindings findings;
+
+  /// @param isReadable selects the zones whose records the author may read
+  ChangeAssessor(StoredNames stored, PlannedZones plan, Predicate<ZoneId> isReadable) {
+    this.stored = stored;
+    this.plan = plan;
+    this.isReadable = isReadable;
+    context = stored.context();
+    planned = new PlannedReferences(stored, plan);
+    findings = new NewFindings(stored, plan, planned, isReadable);
+  }
+
   Assessment assess(Inquiry inquiry, AnswerUsage statistics) throws InterruptedException {
     var zone = inquiry.protection().zone();
-    var names = new ClusterNames(context, lookups, zone, inquiry.isReadable().or(this::isPublic));
-    var references = new RRsetReferences(context, lookups::inAllZones);
-    var broken =
-        inquiry
-            .findBroken()
-            .apply(
-                new GuardServices.OtherRecords(
-                    names, policies -> spfReferrers(inquiry, references, policies)));
+    var limits = new LinkedHashSet<String>();
+    var broken = new ArrayList<>(inquiry.hiddenHosts());
+    if (!inquiry.suspects().isEmpty()) {
+      inquiry.suspects().forEach(change -> stored.examined().lookedUp().add(change.owner()));
+      var changed = plan.find(zone).orElseThrow();
+      broken.addAll(new BrokenAnswers(findings, changed, limits).find(inquiry.suspects()));
+    }
+
+    var references = new RRsetReferences(context, planned::search);
     var exempt =
         select(
             references.to(zone, inquiry.possibleChallenges()),
             all -> all.stream().anyMatch(ChangeAssessor::delegatesChallenge));
-    exempt.addAll(
-        select(
-            references.to(zone, inquiry.reverted()),
-            all -> all.stream().allMatch(inquiry.isRemoved())));
+    exempt.addAll(select(references.to(zone, inquiry.recentAdditions()), List::isEmpty));
+
     var rrsets = new HashSet<>(inquiry.rrsets());
     broken.stream()
         .filter(effect -> !effect.getExempt())
@@ -52,27 +70,21 @@ record ChangeAssessor(AdminContext context, NameLookups lookups) {
         rrsets.isEmpty()
             ? Assessment.NONE.usage()
             : withNeeds(inquiry, references, statistics.read(rrsets));
-    return new Assessment(
-        usage,
-        broken,
-        exempt,
-        Stream.concat(names.unavailable().stream(), references.limits().stream()).toList());
+    limits.addAll(references.limits());
+    return new Assessment(usage, broken, exempt, List.copyOf(limits));
   }
 
   private Usage withNeeds(Inquiry inquiry, RRsetReferences references, Usage direct)
       throws InterruptedException {
     var protection = inquiry.protection();
     long sinceMillis = context.clock().millis() - protection.inUsePeriod().toMillis();
-    var needed =
-        new NeededRecords(
-            context, references, sinceMillis, inquiry.isReadable(), inquiry.isRemoved().negate());
+    var needed = new NeededRecords(context, references, sinceMillis, isReadable);
     return new Usage(needed.complete(protection.zone(), direct.byRRset()), direct.missingNodes());
   }
 
-  private boolean isPublic(ZoneId zone) {
-    return zone.isInDefaultView()
-        && !ZoneVisibility.isPrivate(context.clusterSettings(), zone)
-        && !context.served().isPrivate(zone);
+  /// Whether the request removes a stored reference.
+  boolean isRemoved(NameReference reference) {
+    return planned.isRemoved(reference);
   }
 
   private static boolean delegatesChallenge(NameReference reference) {
@@ -86,22 +98,5 @@ record ChangeAssessor(AdminContext context, NameLookups lookups) {
         .filter(each -> test.test(each.getValue()))
         .map(Map.Entry::getKey)
         .collect(Collectors.toCollection(HashSet::new));
-  }
-
-  private static List<NameReference> spfReferrers(
-      Inquiry inquiry, RRsetReferences references, List<DomainName> policies) {
-    var zone = inquiry.protection().zone();
-    var rrsets =
-        policies.stream()
-            .filter(name -> name.isAtOrBelow(zone.origin()))
-            .map(name -> RRsetKey.newBuilder().setOwner(name.toString()).setType("TXT").build())
-            .toList();
-    return references.to(zone, rrsets).values().stream()
-        .flatMap(List::stream)
-        .filter(each ->
-            each.getZone().equals(zone.toString())
-                || inquiry.isReadable().test(ZoneId.parse(each.getZone())))
-        .filter(inquiry.isRemoved().negate())
-        .toList();
   }
 }

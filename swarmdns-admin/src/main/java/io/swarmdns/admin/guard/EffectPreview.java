@@ -1,9 +1,15 @@
 package io.swarmdns.admin.guard;
 
+import io.swarmdns.admin.lookup.NameLookups;
+import io.swarmdns.admin.lookup.RemoteZoneReader;
+import io.swarmdns.admin.lookup.StoredNames;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.admin.stats.AnswerUsage;
+import io.swarmdns.authority.edit.ChangesetRefused;
+import io.swarmdns.authority.edit.GuardedAuthors;
 import io.swarmdns.authority.guard.ChangeImpact;
 import io.swarmdns.authority.guard.EffectText;
 import io.swarmdns.authority.guard.GuardCheck;
@@ -12,13 +18,21 @@ import io.swarmdns.authority.guard.ImpactAnalysis;
 import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.GuardServices;
+import io.swarmdns.authority.state.PlannedZone;
+import io.swarmdns.authority.state.PlannedZone.Side;
+import io.swarmdns.authority.state.PlannedZones;
 import io.swarmdns.authority.state.ZoneMessages;
+import io.swarmdns.authority.submit.Refusals;
+import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.AnswerEffect;
 import io.swarmdns.proto.ChangeEffects;
+import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.NameLookup;
 import io.swarmdns.proto.NameLookupReply;
 import io.swarmdns.proto.PlannedGuards;
 import io.swarmdns.proto.RRsetKey;
+import io.swarmdns.proto.Refused;
+import io.swarmdns.proto.Wait;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.RRsetChange;
@@ -28,24 +42,15 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/// Predicts the effects of a change and the decision of the guards. Only the first step reads the
-/// zone versions, because the commit lock may be held; [Pending#complete] then calls other nodes.
-public record EffectPreview(
-    AdminContext context,
-    GroupContents state,
-    NameLookups lookups,
-    Actor actor,
-    GuardedAuthor author,
-    PlannedGuards planned) {
+/// Predicts the effects of a request, and the decision of the guards, for each of its zones.
+/// Blocks; not thread-safe.
+public final class EffectPreview {
   private static final int LISTED_MAX = 100;
   private static final int COMPARED_MAX = 1_000;
   private static final int REFERENCES_MAX = 5;
@@ -56,83 +61,122 @@ public record EffectPreview(
           .thenComparing(AnswerEffect::getUsage, EffectText.BUSIEST_FIRST)
           .thenComparing(effect -> effect.getReferencesCount() == 0);
 
-  @FunctionalInterface
-  public interface Pending {
-    Pending NONE = ChangeEffects::getDefaultInstance;
+  private final AdminContext context;
+  private final NameLookups lookups;
+  private final Actor actor;
+  private final PlannedZones plan;
+  private final ChangeAssessor assessor;
 
-    ChangeEffects complete() throws InterruptedException;
+  public EffectPreview(AdminContext context, NameLookups lookups, Actor actor, PlannedZones plan) {
+    this.context = context;
+    this.lookups = lookups;
+    this.actor = actor;
+    this.plan = plan;
+    assessor =
+        new ChangeAssessor(
+            new StoredNames(context, lookups, Optional.empty()),
+            plan,
+            actor.scope().readable(context.clusterSettings(), actor.apiKey()));
   }
 
-  public Pending ofEdit(ZoneVersion before, ZoneVersion after, List<RRsetChange> changes) {
-    return analyze(before, after, analysis -> analysis.ofEdit(changes));
-  }
-
-  /// @param before null for a new zone
-  /// @param after null for a deleted zone
-  public Pending ofWholeZone(@Nullable ZoneVersion before, @Nullable ZoneVersion after) {
-    if (before != null) {
-      return analyze(before, after, ImpactAnalysis::ofWholeZone);
-    }
-    var id = visibleParent(Objects.requireNonNull(after)).orElse(null);
-    if (id == null) {
-      return Pending.NONE;
-    }
-    try (var parent = state.leaseInAnyGroup(id).orElse(null)) {
-      return parent == null
-          ? () -> ChangeEffects.newBuilder().addAllNotes(ChangeImpact.unknown(id).limits()).build()
-          : analyze(parent.get(), after, ImpactAnalysis::ofWholeZone);
-    }
-  }
-
-  /// Like [#ofWholeZone], but copies a guarded parent zone from another node if necessary. The
-  /// commit lock must not be held.
-  public Pending ofNewZone(ZoneVersion zone) {
-    var copy =
-        visibleParent(zone)
-            .filter(id -> !isLocal(id) && Protection.of(context.clusterSettings(), id).hasGuards())
-            .flatMap(new RemoteZoneReader(context)::read);
+  /// Returns the author that the guards would see.
+  ///
+  /// @throws io.grpc.StatusRuntimeException if the actor may not override one of the guards
+  public static GuardedAuthor author(Actor actor, List<String> overrides) {
+    var changeset = Changeset.newBuilder().addAllOverride(overrides).build();
+    var request = actor.submission(changeset, Wait.COMMITTED);
+    // A reader previews the run of an owner.
+    request.setByOwner(actor.level() != Level.EDITOR);
     try {
-      return ofWholeZone(copy.orElse(null), zone);
+      return GuardedAuthors.of(request.build());
+    } catch (ChangesetRefused e) {
+      var reason = Refusals.text(e.refused());
+      throw e.refused().getKind() == Refused.Kind.NOT_ALLOWED
+          ? Arguments.denied(reason)
+          : Arguments.invalid(reason);
+    }
+  }
+
+  /// @param state the placement group that would commit the zone
+  /// @param declared the changes of protection that will precede the request
+  public ChangeEffects of(
+      GroupContents state, PlannedZone zone, GuardedAuthor author, PlannedGuards declared)
+      throws InterruptedException {
+    var guards = new Guards(state, author, declared);
+    if (zone.kind() == PlannedZone.Kind.CREATED) {
+      return ofNewZone(guards, zone.version(Side.AFTER).orElseThrow());
+    }
+    var before = zone.version(Side.BEFORE);
+    if (before.isEmpty()) {
+      return unknown(zone.id());
+    }
+    var effects = analyze(guards, before.get(), zone.version(Side.AFTER), zone.edit());
+    // The guards of the base zone judge an inherited change.
+    return zone.kind() == PlannedZone.Kind.INHERITED
+        ? effects.toBuilder().clearRefusals().build()
+        : effects;
+  }
+
+  private record Guards(GroupContents state, GuardedAuthor author, PlannedGuards declared) {}
+
+  /// A new zone replaces answers of its parent, which is copied from another node if it has guards.
+  private ChangeEffects ofNewZone(Guards guards, ZoneVersion zone) throws InterruptedException {
+    var id =
+        ImpactAnalysis.parent(guards.state(), zone)
+            .filter(actor.scope()::allows)
+            .filter(ZoneVisibility.ofCaller(context))
+            .orElse(null);
+    if (id == null) {
+      return ChangeEffects.getDefaultInstance();
+    }
+    try (var parent = guards.state().leaseInAnyGroup(id).orElse(null)) {
+      if (parent != null) {
+        return analyze(guards, parent.get(), Optional.of(zone), Optional.empty());
+      }
+    }
+    var copy =
+        Protection.of(context.clusterSettings(), id).hasGuards()
+            ? new RemoteZoneReader(context).read(id)
+            : Optional.<ZoneVersion>empty();
+    try {
+      return copy.isEmpty()
+          ? unknown(id)
+          : analyze(guards, copy.get(), Optional.of(zone), Optional.empty());
     } finally {
       copy.ifPresent(ZoneVersion::release);
     }
   }
 
-  private Optional<ZoneId> visibleParent(ZoneVersion child) {
-    return ImpactAnalysis.parent(state, child)
-        .filter(actor.scope()::allows)
-        .filter(ZoneVisibility.ofCaller(context));
+  private static ChangeEffects unknown(ZoneId zone) {
+    return ChangeEffects.newBuilder().addAllNotes(ChangeImpact.unknown(zone).limits()).build();
   }
 
-  private boolean isLocal(ZoneId id) {
-    try (var zone = state.leaseInAnyGroup(id).orElse(null)) {
-      return zone != null;
-    }
-  }
-
-  private Pending analyze(
-      ZoneVersion before, @Nullable ZoneVersion after, Function<ImpactAnalysis, ChangeImpact> run) {
+  /// @param edit empty to compare the whole versions
+  private ChangeEffects analyze(
+      Guards guards,
+      ZoneVersion before,
+      Optional<ZoneVersion> after,
+      Optional<List<RRsetChange>> edit)
+      throws InterruptedException {
+    var state = guards.state();
     var zone = before.id();
     var check =
         new GuardCheck(
-            DeclaredProtection.duringImport(context.clusterSettings(), zone, planned),
-            author,
+            DeclaredProtection.duringImport(context.clusterSettings(), zone, guards.declared()),
+            guards.author(),
             state.recentDeletions(zone),
             context.clock().millis());
-    var impact = run.apply(new ImpactAnalysis(state, check, before, after, COMPARED_MAX));
-    return () -> complete(check, impact);
+    var analysis = new ImpactAnalysis(state, plan, check, before, after.orElse(null), COMPARED_MAX);
+    return assess(state, check, edit.map(analysis::ofEdit).orElseGet(analysis::ofWholeZone));
   }
 
-  private ChangeEffects complete(GuardCheck check, ChangeImpact analysis)
+  private ChangeEffects assess(GroupContents state, GuardCheck check, ChangeImpact analysis)
       throws InterruptedException {
     var zone = check.protection().zone();
     var statistics = new AnswerUsage(context, zone);
-    var isReadable = actor.scope().readable(context.clusterSettings(), actor.apiKey());
     var assessment =
-        new ChangeAssessor(context, lookups)
-            .assess(
-                analysis.inquiry(check.protection(), usageKeys(analysis.losses()), isReadable),
-                statistics);
+        assessor.assess(
+            analysis.inquiry(check.protection(), usageKeys(analysis.losses())), statistics);
     var impact = analysis.with(assessment);
     var all = Stream.concat(impact.losses().stream(), impact.others().stream()).toList();
     var byRRset = new HashMap<>(statistics.read(usageKeys(impact.others())).byRRset());
@@ -157,7 +201,7 @@ public record EffectPreview(
     var listed = effects.getAnswersList().stream().sorted(ORDER).limit(LISTED_MAX).toList();
     effects.clearAnswers().addAllAnswers(listed);
     var earlier =
-        all.isEmpty() ? Map.<RRsetKey, Integer>of() : earlierTtls(zone, check.nowMillis());
+        all.isEmpty() ? Map.<RRsetKey, Integer>of() : earlierTtls(state, zone, check.nowMillis());
     ToIntFunction<AnswerEffect> cached =
         effect ->
             Math.max(
@@ -185,7 +229,8 @@ public record EffectPreview(
 
   /// Returns how long caches may still hold earlier versions of RRsets, which matters shortly after
   /// a TTL was lowered.
-  private Map<RRsetKey, Integer> earlierTtls(ZoneId zone, long nowMillis) {
+  private static Map<RRsetKey, Integer> earlierTtls(
+      GroupContents state, ZoneId zone, long nowMillis) {
     var left = new HashMap<RRsetKey, Integer>();
     for (var record : state.history(zone).orElse(List.of())) {
       for (var change : record.getChanges().getChangesList()) {
@@ -237,6 +282,7 @@ public record EffectPreview(
               !each.getZone().equals(zone.toString())
                   || !changed.contains(
                       each.getOwner() + " " + each.getType().replace("ALIAS", effect.getType())))
+          .filter(each -> !assessor.isRemoved(each))
           .limit(REFERENCES_MAX)
           .forEach(effect::addReferences);
     }

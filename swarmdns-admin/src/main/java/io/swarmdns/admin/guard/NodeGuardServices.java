@@ -1,5 +1,8 @@
 package io.swarmdns.admin.guard;
 
+import io.swarmdns.admin.lookup.NameLookups;
+import io.swarmdns.admin.lookup.RemoteZoneReader;
+import io.swarmdns.admin.lookup.StoredNames;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.OwnAuthority;
 import io.swarmdns.admin.stats.AnswerUsage;
@@ -9,7 +12,9 @@ import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.GuardServices;
 import io.swarmdns.authority.state.GuardServices.Assessment;
+import io.swarmdns.authority.state.GuardServices.ExaminedNames;
 import io.swarmdns.authority.state.GuardServices.Inquiry;
+import io.swarmdns.authority.state.PlannedZones;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.proto.GuardEvent;
 import io.swarmdns.proto.Setting;
@@ -26,6 +31,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,9 +65,26 @@ public final class NodeGuardServices implements GuardServices {
   }
 
   @Override
-  public Assessment assess(Inquiry inquiry) throws InterruptedException {
+  public Review review(PlannedZones plan, Predicate<ZoneId> isReadable) {
+    var stored = new StoredNames(context, lookups, Optional.empty());
+    var assessor = new ChangeAssessor(stored, plan, isReadable);
+    return new Review() {
+      @Override
+      public Assessment assess(Inquiry inquiry) throws InterruptedException {
+        return assessWithGaps(assessor, inquiry);
+      }
+
+      @Override
+      public ExaminedNames examinedNames() {
+        return stored.examined();
+      }
+    };
+  }
+
+  private Assessment assessWithGaps(ChangeAssessor assessor, Inquiry inquiry)
+      throws InterruptedException {
     var statistics = new AnswerUsage(context, inquiry.protection().zone());
-    var found = new ChangeAssessor(context, lookups).assess(inquiry, statistics);
+    var found = assessor.assess(inquiry, statistics);
     var limits = new ArrayList<>(found.limits());
     if (!found.exempt().containsAll(found.usage().byRRset().keySet())) {
       limits.addAll(statistics.gaps(inquiry.protection().inUsePeriod()));

@@ -38,7 +38,9 @@ import java.util.List;
 /// Submits zone changes for an HTTP request, and waits within the request's [ResponseBudget] until
 /// every live node serves them. The wait matters for ACME challenges, because a certificate
 /// authority may query any node.
-public record ApiEditSubmitter(ApiCall call) {
+///
+/// @param reportsWarnings whether a change is checked for mistakes after its commit
+public record ApiEditSubmitter(ApiCall call, boolean reportsWarnings) {
 
   private static final int SETTINGS_WAIT_MILLIS = 2_000;
 
@@ -47,6 +49,15 @@ public record ApiEditSubmitter(ApiCall call) {
   public interface ChunkSource {
     /// Returns the next chunk, or an empty array at the end of the file.
     byte[] next() throws IOException;
+  }
+
+  public ApiEditSubmitter(ApiCall call) {
+    this(call, /* reportsWarnings= */ false);
+  }
+
+  /// The PowerDNS API and DynDNS cannot show warnings, so only the other routes pay for the checks.
+  public ApiEditSubmitter withWarnings() {
+    return new ApiEditSubmitter(call, /* reportsWarnings= */ true);
   }
 
   public static Changeset.Builder changeset(ZoneId zone, List<RRsetPatch> patches) {
@@ -114,6 +125,7 @@ public record ApiEditSubmitter(ApiCall call) {
     }
     return EditRequest.newBuilder()
         .setChangeset(changeset)
+        .setReportWarnings(reportsWarnings)
         .setWait(Wait.LIVE)
         .setWaitMillis(budgetMillis())
         .setWaitIsBudget(true)
@@ -148,6 +160,7 @@ public record ApiEditSubmitter(ApiCall call) {
             .setHeader(
                 header
                     .setRequestId(newId())
+                    .setReportWarnings(reportsWarnings)
                     .setWait(Wait.LIVE)
                     .setWaitMillis(budgetMillis())
                     .setWaitIsBudget(true));

@@ -24,6 +24,13 @@ public record Actor(
     this(author, level, scope, forwardedBy, "");
   }
 
+  /// Returns the caller of the current call.
+  ///
+  /// @throws io.grpc.StatusRuntimeException if the caller's credential has been revoked
+  public static Actor ofCaller(AdminContext context) {
+    return new AccessControl(context::clusterSettings).require(Permission.READ);
+  }
+
   /// @throws io.grpc.StatusRuntimeException PERMISSION_DENIED if the actor's level is lower than
   ///   `least`
   public Actor require(Level least) {

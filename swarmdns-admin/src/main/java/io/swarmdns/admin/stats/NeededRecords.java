@@ -31,7 +31,7 @@ public final class NeededRecords {
   private final AdminContext context;
   private final RRsetReferences references;
   private final Predicate<ZoneId> isReadable;
-  private final Predicate<NameReference> stays;
+
   private final long sinceMillis;
 
   /// The origins of all zones; filled on first use.
@@ -40,18 +40,16 @@ public final class NeededRecords {
   private int steps;
 
   /// @param isReadable selects the zones whose records may be named to the caller
-  /// @param stays selects the references that a proposed change keeps
+
   public NeededRecords(
       AdminContext context,
       RRsetReferences references,
       long sinceMillis,
-      Predicate<ZoneId> isReadable,
-      Predicate<NameReference> stays) {
+      Predicate<ZoneId> isReadable) {
     this.context = context;
     this.references = references;
     this.sinceMillis = Math.max(0, sinceMillis);
     this.isReadable = isReadable;
-    this.stays = stays;
   }
 
   /// Adds `needed_by` to the usage of the RRsets that have not answered in the period.
@@ -89,7 +87,7 @@ public final class NeededRecords {
     }
     var found =
         references.to(zone, rrsets.stream().filter(rrset -> !users.containsKey(rrset)).toList());
-    var inUse = inUse(found.values().stream().flatMap(List::stream).filter(stays).toList(), depth);
+    var inUse = inUse(found.values().stream().flatMap(List::stream).toList(), depth);
     found.forEach((rrset, all) ->
         all.stream()
             .filter(inUse::contains)

@@ -73,8 +73,7 @@ public final class UsageLookup {
             context,
             references,
             scope.sinceMillis(),
-            actor.scope().readable(context.clusterSettings(), actor.apiKey()),
-            _ -> true);
+            actor.scope().readable(context.clusterSettings(), actor.apiKey()));
     reader = new UsageReader(context, zone.id(), context.statistics()::read);
     reader.call(List.of());
     for (var record : scope.history()) {

@@ -2,7 +2,7 @@ package io.swarmdns.admin.zone;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.swarmdns.admin.guard.NameLookups;
+import io.swarmdns.admin.lookup.NameLookups;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;

@@ -1,6 +1,6 @@
 package io.swarmdns.admin.zone;
 
-import io.swarmdns.admin.guard.NameLookups;
+import io.swarmdns.admin.lookup.NameLookups;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.admin.zone.edit.EditHandler;
@@ -30,14 +30,13 @@ public record GroupHandlers(
       GroupContext group, AdminContext context, CallExecutor calls, NameLookups lookups) {
     var index = ZoneIndex.of(group.store());
     var names = new ZoneNameRegistry(group, context.rootGroup(), context.settings());
-    var edits = new EditHandler(context, group, names, calls);
+    var edits = new EditHandler(context, group, names, calls, lookups);
     var imports = new ZoneImport(group, context.settings(group), names);
     return new GroupHandlers(
         group,
         index,
         new ZoneInfoHandler(context, group, index),
-        new HistoryHandler(
-            group.store(), group.state(), context.locator(), new ViewWarnings(context)),
+        new HistoryHandler(group.store(), group.state(), context.locator(), context, lookups),
         new ExportHandler(group.store(), group.state(), context.locator()),
         edits,
         new PlanHandler(group, context::clusterSettings, new ViewWarnings(context), lookups),

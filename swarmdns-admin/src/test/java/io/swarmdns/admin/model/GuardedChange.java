@@ -25,9 +25,7 @@ final class GuardedChange {
     this.step = step;
     verdict = new GuardVerdict(step.committed, step.model, id);
     this.id = verdict.hidesBaseZone() ? Model.BASE : id;
-    if (step.isReverting) {
-      verdict.allowRecentAdditions();
-    }
+    verdict.allowRecentAdditions();
     step.model.guardedDeletions += verdict.deletions();
   }
 

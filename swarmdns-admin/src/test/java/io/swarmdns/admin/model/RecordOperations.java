@@ -341,7 +341,7 @@ final class RecordOperations {
 
   static void revert(Step step, String id, ModelZone earlier) {
     var zone = step.model.zone(id);
-    step.isReverting = true;
+
     var later = zone.copy();
     zone.copyContent(earlier);
     zone.timed.replaceAll(

@@ -96,12 +96,12 @@ class RoutineChangesTest {
   }
 
   @Test
-  void aRecentAdditionCanBeUndoneButNotDeleted() throws Exception {
+  void aRecentAdditionCanBeRemovedByAnyCommand() throws Exception {
     company.ctl(0, "record add a.test mistake A 192.0.2.9");
     company.query("mistake", "A");
-    company.ctl(3, "record delete a.test mistake A");
+    company.ctl(0, "record delete a.test mistake A --dry-run");
     company.ctl(0, "zone undo a.test --dry-run");
-    company.ctl(0, "zone undo a.test --yes");
+    assertEquals("NOERROR", company.update("", "delete mistake A"));
   }
 
   @Test
@@ -111,8 +111,10 @@ class RoutineChangesTest {
         "no longer matches *.wild.a.test.");
     company.ctl(0, "grant transfer a.test --from 192.0.2.53");
     assertMentions(
-        company.ctl(0, "record delete a.test shop.wild TXT"),
+        company.ctl(0, "record delete a.test six AAAA"),
         "may have missed a use: zone transfers are configured");
+    company.ctl(0, "zone undo a.test --yes");
+    company.ctl(0, "record delete a.test shop.wild TXT");
   }
 
   @Test

@@ -47,9 +47,6 @@ final class Step {
   /// Whether the step may end after a guard has refused its change.
   boolean mayGiveUp = true;
 
-  /// Whether the step has become an undo or a rollback.
-  boolean isReverting;
-
   TestNode at;
 
   /// The preview of the step's last change.

@@ -1,6 +1,7 @@
 package io.swarmdns.authority.edit;
 
 import io.swarmdns.authority.guard.ChangeImpact;
+import io.swarmdns.authority.guard.ConcurrentChanges;
 import io.swarmdns.authority.guard.GuardCheck;
 import io.swarmdns.authority.guard.GuardedAuthor;
 import io.swarmdns.authority.guard.ImpactAnalysis;
@@ -9,11 +10,13 @@ import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.GuardServices;
 import io.swarmdns.authority.state.GuardServices.Assessment;
+import io.swarmdns.authority.state.PlannedZone;
+import io.swarmdns.authority.state.PlannedZones;
 import io.swarmdns.authority.state.RecentDeletions;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.FinishedChangeset;
 import io.swarmdns.proto.GuardEvent;
-import io.swarmdns.proto.RRsetKey;
+import io.swarmdns.proto.GuardRefusal;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.InView;
@@ -22,6 +25,7 @@ import io.swarmdns.zone.store.Proposal;
 import io.swarmdns.zone.store.ZoneResult;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,12 +47,12 @@ import org.slf4j.LoggerFactory;
 
 /// Applies the change guards to the leader's proposals. The editor never waits: if a decision needs
 /// statistics or a pass over a whole zone, the proposal is withdrawn, a worker gathers the
-/// [Evidence], and the request is prepared again. Confined to the [Editor]'s serial executor.
+/// [GuardEvidence], and the request is prepared again. Confined to the [Editor]'s serial executor.
 final class ChangeGuards {
   private static final Logger LOG = LoggerFactory.getLogger(ChangeGuards.class);
 
-  /// A further round is needed only if a concurrent change adds to the losses.
-  private static final int ROUNDS_MAX = 3;
+  /// A further round is needed only after a concurrent change of related names.
+  private static final int ROUNDS_MAX = 8;
 
   private static final String HIDDEN_PARENT =
       "the new zone would hide protected records of a zone that you cannot read (an owner can see them in swarmctl status)";
@@ -61,14 +65,6 @@ final class ChangeGuards {
   /// The deletions including those of uncommitted proposals, least recently changed first.
   private final SequencedMap<ZoneId, RecentDeletions> proposed = new LinkedHashMap<>();
 
-  /// The results of earlier rounds, by changed zone.
-  record Evidence(Map<ZoneId, Finding> byZone, int rounds) {
-    static final Evidence NONE = new Evidence(Map.of(), 0);
-  }
-
-  /// @param requested the RRsets that were assessed
-  record Finding(ChangeImpact impact, Set<RRsetKey> requested, Assessment assessment) {}
-
   sealed interface Decision {}
 
   /// @param accept completes the log message, and counts the deletions
@@ -76,7 +72,7 @@ final class ChangeGuards {
 
   record Stopped(EditOutcome rejection) implements Decision {}
 
-  record Undecided(CompletableFuture<Evidence> evidence) implements Decision {}
+  record Undecided(CompletableFuture<GuardEvidence> evidence) implements Decision {}
 
   private static final Passed UNGUARDED = new Passed(UnaryOperator.identity());
 
@@ -91,11 +87,16 @@ final class ChangeGuards {
     proposed.clear();
   }
 
-  Decision judge(EditRequest request, Proposal proposal, Evidence evidence) {
+  Decision judge(EditRequest request, Proposal proposal, GuardEvidence evidence) {
     if (request.guarded().channel() == GuardedAuthor.Channel.CLUSTER) {
       return UNGUARDED;
     }
-    var round = new Round(request, evidence);
+    try (var round = new Round(request, proposal, evidence)) {
+      return judge(request, proposal, round);
+    }
+  }
+
+  private Decision judge(EditRequest request, Proposal proposal, Round round) {
     for (var result : proposal.resultsInViews()) {
       var protection =
           guardedZone(request, result)
@@ -108,7 +109,7 @@ final class ChangeGuards {
       }
       var earlier = proposed.getOrDefault(result.zone(), state.recentDeletions(result.zone()));
       if (state.guardServices().isEmpty()
-          || evidence.rounds() > ROUNDS_MAX
+          || round.evidence.rounds() > ROUNDS_MAX
           || !state.store.inspect(
               proposal,
               result.zone(),
@@ -136,16 +137,35 @@ final class ChangeGuards {
   }
 
   /// One attempt to decide about a request.
-  private final class Round {
+  private final class Round implements AutoCloseable {
     private final EditRequest request;
-    private final Evidence evidence;
-    private final Map<ZoneId, GuardCheck> checks = new LinkedHashMap<>();
-    private final Map<ZoneId, Finding> findings = new HashMap<>();
-    private final Map<ZoneId, CompletableFuture<Finding>> pending = new HashMap<>();
+    private final Proposal proposal;
+    private final GuardEvidence evidence;
+    private final Map<ZoneId, GuardEvidence.Question> questions = new LinkedHashMap<>();
+    private final Map<ZoneId, GuardEvidence.Entry> findings = new HashMap<>();
+    private boolean reliesOnPlan;
 
-    Round(EditRequest request, Evidence evidence) {
+    /// Created on first use, because most changes need no analysis.
+    private @Nullable PlannedZones plan;
+
+    Round(EditRequest request, Proposal proposal, GuardEvidence evidence) {
       this.request = request;
+      this.proposal = proposal;
       this.evidence = evidence;
+    }
+
+    private PlannedZones plan() {
+      if (plan == null) {
+        plan = PlannedZones.of(state, proposal);
+      }
+      return plan;
+    }
+
+    @Override
+    public void close() {
+      if (plan != null) {
+        plan.close();
+      }
     }
 
     private GuardServices services() {
@@ -170,99 +190,88 @@ final class ChangeGuards {
         return;
       }
       var check = new GuardCheck(protection, request.guarded(), earlier, clock.millis());
-      checks.put(zone, check);
-      var known = evidence.byZone().get(zone);
-      if (changes != null) {
-        use(
-            zone,
-            check,
-            new ImpactAnalysis(state, check, Objects.requireNonNull(before), after, 0)
-                .ofEdit(changes));
-      } else if (known != null) {
-        use(zone, check, known.impact());
-      } else {
-        var next = Optional.ofNullable(after);
-        next.ifPresent(ZoneVersion::retain);
-        pending.put(
-            zone,
-            gather(check, () -> analyzeWhole(check, after))
-                .whenComplete((_, _) -> next.ifPresent(ZoneVersion::release)));
-      }
+      var impact =
+          Optional.ofNullable(changes)
+              .map(edit ->
+                  new ImpactAnalysis(state, plan(), check, Objects.requireNonNull(before), after, 0)
+                      .ofEdit(edit));
+      questions.put(zone, new GuardEvidence.Question(check, impact));
     }
 
-    private ChangeImpact analyzeWhole(GuardCheck check, @Nullable ZoneVersion after) {
-      var zone = check.protection().zone();
-      try (var current = state.leaseInAnyGroup(zone).orElse(null)) {
-        if (current != null) {
-          return new ImpactAnalysis(state, check, current.get(), after, 0).ofWholeZone();
-        }
-      }
-      var copy = services().copyOf(zone);
-      try {
-        return copy.isEmpty()
-            ? ChangeImpact.unknown(zone)
-            : new ImpactAnalysis(state, check, copy.get(), after, 0).ofWholeZone();
-      } finally {
-        copy.ifPresent(ZoneVersion::release);
-      }
+    /// Returns false if the evidence for some zone is missing or outdated.
+    private boolean useEvidence() {
+      var current = evidence.current(state, proposal);
+      questions.forEach((zone, question) -> {
+        var known = Optional.ofNullable(current.get(zone));
+        var requested = known.map(GuardEvidence.Entry::requested).orElse(Set.of());
+        var assessment = known.map(GuardEvidence.Entry::assessment).orElse(Assessment.NONE);
+        question
+            .impact()
+            .or(() -> known.map(GuardEvidence.Entry::impact))
+            .filter(impact -> requested.containsAll(question.check().openQuestions(impact)))
+            .ifPresent(impact ->
+                findings.put(zone, new GuardEvidence.Entry(impact, requested, assessment)));
+      });
+      return findings.size() == questions.size();
     }
 
-    private void use(ZoneId zone, GuardCheck check, ChangeImpact impact) {
-      var known =
-          evidence.byZone().getOrDefault(zone, new Finding(impact, Set.of(), Assessment.NONE));
-      if (known.requested().containsAll(check.openQuestions(impact))) {
-        findings.put(zone, new Finding(impact, known.requested(), known.assessment()));
-      } else {
-        pending.put(zone, gather(check, () -> impact));
-      }
-    }
-
-    private CompletableFuture<Finding> gather(GuardCheck check, Supplier<ChangeImpact> analysis) {
-      return CompletableFuture.completedFuture(analysis)
+    private CompletableFuture<GuardEvidence> gather() {
+      var zones = PlannedZones.of(state, proposal);
+      var isReadable = readableZones();
+      Supplier<GuardEvidence> work =
+          () -> {
+            try {
+              return evidence.next(state, zones, questions, isReadable);
+            } catch (InterruptedException e) {
+              Thread.currentThread().interrupt();
+              throw new CompletionException(e);
+            }
+          };
+      return CompletableFuture.completedFuture(work)
           .thenApplyAsync(Supplier::get, services().workers())
-          .thenApplyAsync(impact -> assess(check, impact), services().workers());
+          .whenComplete((_, _) -> zones.close());
     }
 
-    private Finding assess(GuardCheck check, ChangeImpact impact) {
-      var needed = check.openQuestions(impact);
-      var isReadable = readableZones(check);
-      try {
-        return new Finding(
-            impact,
-            needed,
-            needed.isEmpty()
-                ? Assessment.NONE
-                : services()
-                    .assess(
-                        impact.inquiry(check.protection(), check.neededUsage(impact), isReadable)));
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new CompletionException(e);
+    /// Returns the refusals that remain for an import whose plan has passed as a whole.
+    private List<GuardRefusal> refusals(ZoneId zone, GuardCheck check, ChangeImpact impact) {
+      var usage = Objects.requireNonNull(findings.get(zone)).assessment().usage();
+      var refusals = new ArrayList<>(check.refusals(impact, usage));
+      reliesOnPlan |=
+          refusals.removeIf(
+              each -> each.getGuard().equals(Guard.IN_USE.toString()) && isPlanCurrent(zone));
+      return refusals;
+    }
+
+    private boolean isPlanCurrent(ZoneId id) {
+      var serial = request.guarded().judgedSerial();
+      var zone = plan().find(id).orElse(null);
+      if (serial.isEmpty() || zone == null) {
+        return false;
       }
+      if (zone.kind() == PlannedZone.Kind.CREATED) {
+        return true;
+      }
+      var names = ConcurrentChanges.namesOf(zone.edit().orElse(List.of()));
+      if (zone.edit().isEmpty()) {
+        names.referencedTrees().add(id.origin());
+      }
+      return !new ConcurrentChanges(state, proposal, names).outdate(id, serial.getAsInt());
     }
 
     Decision decide() {
-      if (checks.isEmpty()) {
+      if (questions.isEmpty()) {
         return UNGUARDED;
       }
-      if (!pending.isEmpty()) {
-        return new Undecided(
-            CompletableFuture.allOf(pending.values().toArray(CompletableFuture<?>[]::new))
-                .thenApply(_ -> {
-                  pending.forEach((zone, finding) -> findings.put(zone, finding.join()));
-                  return new Evidence(findings, evidence.rounds() + 1);
-                }));
+      if (!useEvidence()) {
+        return new Undecided(gather());
       }
       var refused = Refused.newBuilder().setKind(Refused.Kind.GUARDED);
-      checks.forEach((zone, check) -> {
+      questions.forEach((zone, question) -> {
+        var check = question.check();
         var finding = Objects.requireNonNull(findings.get(zone));
         var impact = finding.impact().with(finding.assessment());
         for (var refusal :
-            pauses.apply(
-                request.author(),
-                check,
-                impact,
-                check.refusals(impact, finding.assessment().usage()))) {
+            pauses.apply(request.author(), check, impact, refusals(zone, check, impact))) {
           // The remedy is part of the message, because logs and alerts omit the advice.
           var text = "%s (%s)".formatted(refusal.getReason(), refusal.getRemedy());
           var shown = judgesHiddenParent(zone, check) ? HIDDEN_PARENT : text;
@@ -289,19 +298,20 @@ final class ChangeGuards {
 
     private boolean judgesHiddenParent(ZoneId changed, GuardCheck check) {
       var guarded = check.protection().zone();
-      return !guarded.equals(changed) && !readableZones(check).test(guarded);
+      return !guarded.equals(changed) && !readableZones().test(guarded);
     }
 
-    private Predicate<ZoneId> readableZones(GuardCheck check) {
-      return request.scope().readable(state.clusterSettings(), check.author().apiKey());
+    private Predicate<ZoneId> readableZones() {
+      return request.scope().readable(state.clusterSettings(), request.guarded().apiKey());
     }
 
     private FinishedChangeset accept(FinishedChangeset changeset) {
       var accepted = changeset.toBuilder();
       for (var result : accepted.getZonesBuilderList()) {
         var zone = ZoneMessages.zone(result.getOrigin());
-        var check = checks.get(zone);
-        if (check != null) {
+        var question = questions.get(zone);
+        if (question != null) {
+          var check = question.check();
           var finding = Objects.requireNonNull(findings.get(zone));
           if (finding.impact().deletions().count() > 0 && check.applies(Guard.MASS_DELETION)) {
             result.addAllRecentDeletions(
@@ -330,11 +340,13 @@ final class ChangeGuards {
               .sorted()
               .map(Guard::toString)
               .collect(Collectors.joining(", "));
-      return (overrides.isEmpty()
-              ? accepted
-              : accepted.setComment(
-                  ("[overrides " + overrides + "] " + changeset.getComment()).strip()))
-          .build();
+      var marks =
+          (overrides.isEmpty() ? "" : "[overrides " + overrides + "] ")
+              + (reliesOnPlan ? "[in-use judged for the whole plan] " : "");
+      if (!marks.isEmpty()) {
+        accepted.setComment((marks + changeset.getComment()).strip());
+      }
+      return accepted.build();
     }
 
     private void resolveAlerts(GuardCheck check) {

@@ -38,7 +38,7 @@ final class EditPreparer {
   record Repeated(EditOutcome outcome) implements Result {}
 
   /// The guards need evidence. The request keeps its zone versions, and must be prepared again.
-  record Deferred(CompletableFuture<ChangeGuards.Evidence> evidence) implements Result {}
+  record Deferred(CompletableFuture<GuardEvidence> evidence) implements Result {}
 
   record Invalid(EditOutcome rejection) implements Result {}
 
@@ -66,7 +66,7 @@ final class EditPreparer {
 
   /// Validates an edit and proposes it in the zone store. Takes ownership of the zone versions in
   /// the request. If this method throws, no proposal remains.
-  Result prepare(EditRequest request, ChangeGuards.Evidence evidence) {
+  Result prepare(EditRequest request, GuardEvidence evidence) {
     Result result = null;
     try {
       var done = state.outcome(request.requestId());
@@ -98,7 +98,7 @@ final class EditPreparer {
     }
   }
 
-  private Result encode(EditRequest request, Proposal proposal, ChangeGuards.Evidence evidence) {
+  private Result encode(EditRequest request, Proposal proposal, GuardEvidence evidence) {
     Result result = null;
     var pending = proposal;
     try {

@@ -46,8 +46,7 @@ final class EditQueue {
     }
 
     /// An edit of one or more zones.
-    record Edit(
-        EditRequest request, ChangeGuards.Evidence evidence, CompletableFuture<EditOutcome> outcome)
+    record Edit(EditRequest request, GuardEvidence evidence, CompletableFuture<EditOutcome> outcome)
         implements Task {}
 
     /// A change of the cluster's settings.

@@ -157,7 +157,7 @@ public final class Editor {
 
   /// Submits an edit of zones. The editor takes ownership of the zone versions in the request.
   public CompletableFuture<EditOutcome> submit(EditRequest request) {
-    var task = new Task.Edit(request, ChangeGuards.Evidence.NONE, new CompletableFuture<>());
+    var task = new Task.Edit(request, GuardEvidence.NONE, new CompletableFuture<>());
     var known = queue.offer(task);
     known.ifPresent(_ -> request.release());
     return known.orElse(task.outcome());
@@ -448,7 +448,7 @@ public final class Editor {
   }
 
   /// Continues with an edit for which the guards have gathered evidence.
-  private void resume(Task.Edit edit, ChangeGuards.Evidence evidence, @Nullable Throwable failure) {
+  private void resume(Task.Edit edit, GuardEvidence evidence, @Nullable Throwable failure) {
     if (isLeader && failure == null) {
       queue.resume(new Task.Edit(edit.request(), evidence, edit.outcome()));
       work();

@@ -3,10 +3,10 @@ package io.swarmdns.authority.edit;
 import io.swarmdns.authority.guard.GuardedAuthor;
 import io.swarmdns.authority.guard.GuardedAuthor.Channel;
 import io.swarmdns.authority.settings.Guard;
-import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SubmitRequest;
 import java.util.EnumSet;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /// Reads the [GuardedAuthor] from a request.
@@ -32,23 +32,15 @@ public final class GuardedAuthors {
     }
     // The node with a zone file may be a backup node, whose claims are not trusted.
     return channel == Channel.FILE
-        ? new GuardedAuthor(channel, Set.of(), "", "", false)
+        ? new GuardedAuthor(channel, Set.of(), "", "", OptionalInt.empty())
         : new GuardedAuthor(
             channel,
             overrides,
             request.getTsigKey(),
             request.getApiKey(),
-            isReverting(request.getChangeset()));
-  }
-
-  private static boolean isReverting(Changeset changeset) {
-    return changeset.getZonesCount() > 0
-        && changeset.getZonesList().stream()
-            .allMatch(edit ->
-                edit.hasUndo()
-                    || edit.hasRollBackTo()
-                    || edit.hasUndoLast()
-                    || edit.hasRollBackLast());
+            request.hasJudgedSerial()
+                ? OptionalInt.of(request.getJudgedSerial())
+                : OptionalInt.empty());
   }
 
   private static Channel channel(SubmitRequest request) {

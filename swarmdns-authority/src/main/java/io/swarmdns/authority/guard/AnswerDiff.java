@@ -77,18 +77,6 @@ final class AnswerDiff {
         && !RrType.isPseudo(type);
   }
 
-  static AnswerEffect broken(RRsetChange change, String error) {
-    var old = change.before();
-    return AnswerEffect.newBuilder()
-        .setName(change.owner().toString())
-        .setType(RecordTypes.name(change.type()))
-        .setOutcome(Outcome.BROKEN)
-        .setLost(true)
-        .setError(error)
-        .setCachedSeconds(old == null ? 0 : old.ttlSeconds())
-        .build();
-  }
-
   void add(RRsetChange change) {
     var owner = change.owner();
     var origin = before.zone.origin();

@@ -5,10 +5,11 @@ import io.swarmdns.authority.state.GuardServices;
 import io.swarmdns.proto.AnswerEffect;
 import io.swarmdns.proto.RRsetKey;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.text.RecordTypes;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The consequences of a change for one zone. Needs no zone version, so it can wait for statistics.
@@ -16,7 +17,9 @@ import java.util.stream.Stream;
 /// @param losses the answers that are lost, without their usage
 /// @param others some of the answers that are added or changed
 /// @param locked the locked RRsets that are changed or hidden
-/// @param reverted the lost RRsets whose recent addition is being undone
+/// @param suspects the changes that may give an existing answer a new error
+/// @param hiddenHosts the names that lose the addresses of a wildcard
+/// @param recentAdditions the lost RRsets that were added recently
 /// @param youngTexts the lost TXT RRsets that are recent enough to be ACME challenges
 /// @param cachedSeconds the longest TTL of the old data
 /// @param limits the reasons why consequences may be missing
@@ -25,10 +28,10 @@ public record ChangeImpact(
     List<AnswerEffect> others,
     List<String> locked,
     Deletions deletions,
-    NewErrors errors,
+    List<RRsetChange> suspects,
+    List<AnswerEffect> hiddenHosts,
     Set<RRsetKey> youngTexts,
-    Set<RRsetKey> reverted,
-    RemovedReferences removedReferences,
+    Set<RRsetKey> recentAdditions,
     int cachedSeconds,
     List<String> limits) {
   /// Returns the impact on a zone that cannot be read.
@@ -38,10 +41,10 @@ public record ChangeImpact(
         List.of(),
         List.of(),
         Deletions.NONE,
-        new NewErrors(zone.origin()),
+        List.of(),
+        List.of(),
         Set.of(),
         Set.of(),
-        new RemovedReferences(),
         0,
         List.of(
             "the answers of zone "
@@ -85,10 +88,10 @@ public record ChangeImpact(
         rest,
         locked,
         deletions,
-        errors,
+        suspects,
+        hiddenHosts,
         youngTexts,
-        reverted,
-        removedReferences,
+        recentAdditions,
         cachedSeconds,
         Stream.concat(limits.stream(), assessment.limits().stream()).toList());
   }
@@ -98,16 +101,28 @@ public record ChangeImpact(
   }
 
   /// @param rrsets the RRsets to look up in the statistics, in addition to the broken answers
-  public GuardServices.Inquiry inquiry(
-      Protection protection, Set<RRsetKey> rrsets, Predicate<ZoneId> isReadable) {
+  public GuardServices.Inquiry inquiry(Protection protection, Set<RRsetKey> rrsets) {
     return new GuardServices.Inquiry(
-        protection,
-        rrsets,
-        youngTexts,
-        reverted,
-        errors::find,
-        removedReferences::contains,
-        isReadable);
+        protection, rrsets, youngTexts, recentAdditions, suspects, hiddenHosts);
+  }
+
+  /// Returns the RRsets that may turn out to be broken.
+  Stream<RRsetKey> possiblyBroken() {
+    return Stream.concat(suspects.stream().map(change -> broken(change, "")), hiddenHosts.stream())
+        .map(ChangeImpact::usageKey);
+  }
+
+  /// Returns the effect of a new error in an RRset.
+  public static AnswerEffect broken(RRsetChange change, String error) {
+    var old = change.before();
+    return AnswerEffect.newBuilder()
+        .setName(change.owner().toString())
+        .setType(RecordTypes.name(change.type()))
+        .setOutcome(AnswerEffect.Outcome.BROKEN)
+        .setLost(true)
+        .setError(error)
+        .setCachedSeconds(old == null ? 0 : old.ttlSeconds())
+        .build();
   }
 
   /// Returns the RRset whose usage shows whether an answer is queried. A wrong DS RRset breaks its

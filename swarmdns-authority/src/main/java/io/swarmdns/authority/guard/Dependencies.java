@@ -10,12 +10,16 @@ import io.swarmdns.zone.store.NodeNames;
 import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.OwnerNode;
+import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Lists the names that the records of a zone need. Beyond the targets that a check follows, these
 /// include names whose absence is no error. The caller keeps the version alive. Not thread-safe.
@@ -43,7 +47,26 @@ public final class Dependencies {
         : Optional.of(DomainName.parse("*." + (target.equals(DomainName.ROOT) ? "" : target)));
   }
 
-  static List<RecordTarget> of(DomainName owner, int type, List<byte[]> records) {
+  /// Returns the top of the names that the records of an owner can answer: the owner itself, or the
+  /// parent of a wildcard.
+  public static DomainName answeredTree(DomainName owner) {
+    return owner.toString().startsWith("*.") ? owner.parent().orElseThrow() : owner;
+  }
+
+  /// Returns the records of a change whose targets the RRset did not have before. The hosts in
+  /// pools are unknown here.
+  public static List<RecordTarget> added(RRsetChange change) {
+    var old = new HashSet<DomainName>();
+    of(change, change.before()).forEach(record -> old.add(record.target()));
+    return of(change, change.after()).stream().filter(it -> !old.contains(it.target())).toList();
+  }
+
+  /// Returns the records of one side of a change. The hosts in pools are unknown here.
+  public static List<RecordTarget> of(RRsetChange change, @Nullable RRsetData data) {
+    return data == null ? List.of() : of(change.owner(), change.type(), data.records());
+  }
+
+  private static List<RecordTarget> of(DomainName owner, int type, List<byte[]> records) {
     var all = new ArrayList<>(RecordTarget.all(owner, type, records));
     for (byte[] rdata : records) {
       var further =
@@ -107,10 +130,6 @@ public final class Dependencies {
   }
 
   private void visitSource(SourceRecord source, Consumer<RecordTarget> visitor) {
-    if (source.type() == RrType.ALIAS) {
-      RecordTarget.all(source.owner(), RrType.ALIAS, List.of(source.target().wire()))
-          .forEach(visitor);
-    }
-    RecordTarget.inPools(zone, source).forEach(visitor);
+    RecordTarget.ofSource(zone, source).forEach(visitor);
   }
 }

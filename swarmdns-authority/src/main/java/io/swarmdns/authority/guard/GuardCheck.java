@@ -61,7 +61,7 @@ public record GuardCheck(
   /// Returns the RRsets that must be assessed before a decision.
   public Set<RRsetKey> openQuestions(ChangeImpact impact) {
     var all = new HashSet<>(neededUsage(impact));
-    impact.errors().candidates().forEach(all::add);
+    impact.possiblyBroken().forEach(all::add);
     return all;
   }
 

@@ -4,17 +4,22 @@ import io.swarmdns.authority.settings.Guard;
 import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /// The facts about the author of a request that decide which guards apply.
 ///
 /// @param tsigKey the key of an UPDATE; otherwise empty
 /// @param apiKey the name of the author's API key, or empty
-/// @param isReverting whether the request is an explicit undo or rollback
+/// @param judgedSerial the zone's serial when the request passed the guards as part of a plan
 public record GuardedAuthor(
-    Channel channel, Set<Guard> overrides, String tsigKey, String apiKey, boolean isReverting) {
+    Channel channel,
+    Set<Guard> overrides,
+    String tsigKey,
+    String apiKey,
+    OptionalInt judgedSerial) {
   public static final GuardedAuthor CLUSTER =
-      new GuardedAuthor(Channel.CLUSTER, Set.of(), "", "", false);
+      new GuardedAuthor(Channel.CLUSTER, Set.of(), "", "", OptionalInt.empty());
 
   /// The way in which a change arrives.
   public enum Channel {

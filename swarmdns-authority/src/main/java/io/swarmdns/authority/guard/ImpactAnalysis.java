@@ -4,6 +4,8 @@ import io.swarmdns.authority.settings.Guard;
 import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.authority.settings.ViewSettings;
 import io.swarmdns.authority.state.GroupContents;
+import io.swarmdns.authority.state.PlannedZone.Side;
+import io.swarmdns.authority.state.PlannedZones;
 import io.swarmdns.authority.state.ZoneTargetLookup;
 import io.swarmdns.proto.RRsetKey;
 import io.swarmdns.zone.canonical.AuthoredDiff;
@@ -34,12 +36,13 @@ import org.jspecify.annotations.Nullable;
 /// Computes the [ChangeImpact] of one change. The caller keeps both versions alive. Not
 /// thread-safe.
 public final class ImpactAnalysis {
-  /// An undo or a rollback may remove the additions of this period although they are in use.
+  /// A change may remove the additions of this period although they are in use, as an undo does.
   private static final Duration REVERSIBLE = Duration.ofHours(1);
 
   private static final Duration CHALLENGE_AGE_MAX = Duration.ofDays(1);
 
   private final GroupContents state;
+  private final PlannedZones plan;
   private final GuardCheck check;
   private final ZoneAnswers before;
   private final Optional<ZoneAnswers> after;
@@ -47,26 +50,33 @@ public final class ImpactAnalysis {
   private final Set<String> locked = new TreeSet<>();
 
   private final DeletionCounter deletions;
-  private final NewErrors errors;
-  private final RemovedReferences removedReferences = new RemovedReferences();
+  private final Suspects suspects = new Suspects();
+
+  /// The zone that answers after the change, which is not another zone even if it is a new child.
+  private final Optional<ZoneId> successor;
+
   private final boolean seeksErrors;
   private int cachedSeconds;
 
+  /// @param plan all zones of the request
   /// @param next the zone's next version, or a new zone below it; null if the zone is deleted
   /// @param othersMax the number of added or changed answers to list
   public ImpactAnalysis(
       GroupContents state,
+      PlannedZones plan,
       GuardCheck check,
       ZoneVersion current,
       @Nullable ZoneVersion next,
       int othersMax) {
     this.state = state;
+    this.plan = plan;
     this.check = check;
-    before = answersOf(current);
-    after = Optional.ofNullable(next).map(this::answersOf);
+    successor = Optional.ofNullable(next).map(ZoneVersion::id);
+    before = answersOf(current, Side.BEFORE);
+    after = Optional.ofNullable(next).map(zone -> answersOf(zone, Side.AFTER));
     answers = new AnswerDiff(before, after, this::isInOtherZone, othersMax);
     deletions = new DeletionCounter(state, check, current);
-    errors = new NewErrors(current.origin());
+
     seeksErrors = othersMax > 0 || check.applies(Guard.IN_USE);
   }
 
@@ -97,7 +107,7 @@ public final class ImpactAnalysis {
         if (!AnswerDiff.isHarmless(change)
             || protection.isLocked(change.owner(), change.type())
             || lookup.find(before, parent) == 0
-            || NewErrors.arePossible(change)
+            || Suspects.mayCauseError(change)
             || leavesWildcard(before, change.owner(), parent, lookup)) {
           return false;
         }
@@ -114,7 +124,7 @@ public final class ImpactAnalysis {
             != 0;
   }
 
-  private static boolean isAuthored(RRsetChange change, DomainName origin) {
+  static boolean isAuthored(RRsetChange change, DomainName origin) {
     int type = change.type();
     return type != RrType.SOA
         && (NoteKind.isNote(type) || !Objects.equals(change.before(), change.after()))
@@ -122,40 +132,48 @@ public final class ImpactAnalysis {
         && !SigningPlan.isOurs(change, origin);
   }
 
-  private ZoneAnswers answersOf(ZoneVersion zone) {
-    return new ZoneAnswers(zone, state.hasher(), this::isInOtherZone, this::isMissingElsewhere);
+  private ZoneAnswers answersOf(ZoneVersion zone, Side side) {
+    return new ZoneAnswers(
+        zone, state.hasher(), this::isInOtherZone, name -> isMissingElsewhere(name, side));
   }
 
   /// Whether another public zone that this node holds would answer NXDOMAIN for the name.
-  private boolean isMissingElsewhere(DomainName name) {
+  private boolean isMissingElsewhere(DomainName name, Side side) {
     var own = check.protection().zone();
     var holder =
         name.upwards()
             .flatMap(origin -> Stream.of(own.withOrigin(origin), ZoneId.of(origin)))
-            .filter(state::existsInAnyGroup)
+            .filter(id -> plan.exists(id, side))
             .findFirst()
-            .filter(id ->
-                !id.equals(own)
-                    && id.equals(ZoneId.of(id.origin()))
-                    && !state.clusterSettings().isPrivate(id));
+            .filter(id -> !id.equals(own) && id.isInDefaultView() && !plan.isPrivate(id));
+    if (holder.filter(plan::isJudgedHere).isPresent()) {
+      var planned = holder.flatMap(plan::find).flatMap(zone -> zone.version(side));
+      return planned.filter(zone -> lacks(zone, name)).isPresent();
+    }
     try (var zone = holder.flatMap(state::leaseInAnyGroup).orElse(null)) {
-      return zone != null
-          && !zone.get().isPrivate()
-          && !Placeholders.isSuspended(zone.get())
-          && new ZoneTargetLookup(zone.get(), state.hasher()).match(name).kind()
-              == ZoneTargetLookup.Match.Kind.MISSING;
+      return zone != null && lacks(zone.get(), name);
     }
   }
 
+  private boolean lacks(ZoneVersion zone, DomainName name) {
+    return !zone.isPrivate()
+        && !Placeholders.isSuspended(zone)
+        && new ZoneTargetLookup(zone, state.hasher()).match(name).kind()
+            == ZoneTargetLookup.Match.Kind.MISSING;
+  }
+
+  /// A child zone that the request creates or deletes is judged separately.
   private boolean isInOtherZone(DomainName name) {
+    return isInChild(name, id -> plan.exists(id, Side.BEFORE) || plan.exists(id, Side.AFTER));
+  }
+
+  private boolean isInChild(DomainName name, Predicate<ZoneId> exists) {
     var zone = check.protection().zone();
-    var settings = state.clusterSettings();
     return name.upwards()
         .takeWhile(each -> !each.equals(zone.origin()))
         .map(zone::withOrigin)
-        .anyMatch(child ->
-            state.existsInAnyGroup(child)
-                && (settings.isPrivate(zone) || !settings.isPrivate(child)));
+        .filter(child -> exists.test(child) && !successor.equals(Optional.of(child)))
+        .anyMatch(child -> plan.isPrivate(zone) || !plan.isPrivate(child));
   }
 
   /// Takes time in proportion to the change.
@@ -207,16 +225,16 @@ public final class ImpactAnalysis {
   }
 
   private void addErrors(RRsetChange change) {
-    var next = after.orElseThrow();
     var owner = change.owner();
-    removedReferences.add(change, before.zone, next.zone);
-    errors.add(state, change, before, next);
+    suspects.add(change, before);
     if (!AnswerDiff.isAcmeChallenge(owner)) {
       owner.upwards().takeWhile(name -> !before.names.exists(name)).forEach(this::addHiddenHost);
     }
     // The answers of this cluster stay the same, because they come from the child zone.
-    if (change.type() == RrType.NS && change.after() == null && isInOtherZone(owner)) {
-      var loss = AnswerDiff.broken(change, "the child zone is no longer delegated");
+    if (change.type() == RrType.NS
+        && change.after() == null
+        && isInChild(owner, id -> plan.exists(id, Side.AFTER))) {
+      var loss = ChangeImpact.broken(change, "the child zone is no longer delegated");
       answers.losses.put(ChangeImpact.usageKey(loss), loss);
     }
   }
@@ -230,7 +248,7 @@ public final class ImpactAnalysis {
           && !loss.getWildcard().isEmpty()
           && before.isHost(newName)
           && !after.orElseThrow().isHost(newName)) {
-        errors.addHiddenHost(loss);
+        suspects.addHiddenHost(loss);
       }
     }
   }
@@ -290,7 +308,7 @@ public final class ImpactAnalysis {
         || Placeholders.isSuspended(before.zone) != Placeholders.isSuspended(after.get().zone)) {
       compareSubtree(after.orElse(before).zone.origin());
     }
-    var reverted = addedWithin(REVERSIBLE, _ -> check.author().isReverting());
+    var recentAdditions = addedWithin(REVERSIBLE, _ -> true);
     var youngTexts =
         addedWithin(
             CHALLENGE_AGE_MAX,
@@ -310,11 +328,11 @@ public final class ImpactAnalysis {
         List.copyOf(answers.others.values()),
         List.copyOf(locked),
         deletions.result(),
-        errors,
+        suspects.changes,
+        List.copyOf(suspects.hiddenHosts),
         youngTexts,
-        reverted,
-        removedReferences,
+        recentAdditions,
         cachedSeconds,
-        errors.limits());
+        suspects.limits());
   }
 }

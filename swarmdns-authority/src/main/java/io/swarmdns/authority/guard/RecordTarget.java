@@ -5,9 +5,6 @@ import io.swarmdns.zone.check.SpfRecord;
 import io.swarmdns.zone.check.StoredZoneChecks;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
-import io.swarmdns.zone.store.NodeNames;
-import io.swarmdns.zone.store.NodeRRsets;
-import io.swarmdns.zone.store.OwnerNode;
 import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.SteeredRRset;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -17,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /// A record that refers to another name.
 ///
@@ -54,12 +50,12 @@ public record RecordTarget(DomainName owner, int type, DomainName target, ByteSt
                 ByteString.copyFrom(rdata)));
   }
 
-  static boolean hasTargets(int type) {
+  public static boolean hasTargets(int type) {
     return OFFSETS.containsKey(type) || type == RrType.TXT;
   }
 
   /// Returns the targets of an RRset, including the names in SPF records.
-  static List<RecordTarget> all(DomainName owner, int type, List<byte[]> records) {
+  public static List<RecordTarget> all(DomainName owner, int type, List<byte[]> records) {
     var targets = new ArrayList<RecordTarget>();
     for (byte[] rdata : records) {
       of(owner, type, rdata).ifPresent(targets::add);
@@ -83,14 +79,15 @@ public record RecordTarget(DomainName owner, int type, DomainName target, ByteSt
     return targets;
   }
 
-  /// Like [#forEach], but also visits the host names in pools, which a failover may serve at any
-  /// time.
-  public static void forEachWithPools(ZoneVersion zone, Consumer<RecordTarget> visitor) {
-    forEach(zone, visitor);
-    SourceRecord.in(zone).forEach(source -> inPools(zone, source).forEach(visitor));
+  /// Returns the target of an ALIAS record, or the host names in the pools of a source record,
+  /// which a failover may serve at any time.
+  public static List<RecordTarget> ofSource(ZoneVersion zone, SourceRecord source) {
+    return source.type() == RrType.ALIAS
+        ? all(source.owner(), RrType.ALIAS, source.data().records())
+        : inPools(zone, source);
   }
 
-  static List<RecordTarget> inPools(ZoneVersion zone, SourceRecord source) {
+  private static List<RecordTarget> inPools(ZoneVersion zone, SourceRecord source) {
     var steered = SteeredRRset.read(zone.notes().at(source.owner()), RrType.CNAME);
     if (steered == null) {
       return List.of();
@@ -123,31 +120,6 @@ public record RecordTarget(DomainName owner, int type, DomainName target, ByteSt
     var name = owner.toString();
     return name.contains("._domainkey.")
         || (type == RrType.CNAME && name.endsWith(".in-addr.arpa."));
-  }
-
-  /// Visits the served records and the ALIAS records. The caller must hold a lease.
-  public static void forEach(ZoneVersion zone, Consumer<RecordTarget> visitor) {
-    var reader = new NodeRRsets(zone.origin());
-    var nodes = zone.nodes();
-    for (long node = nodes.next(); node != 0; node = nodes.next()) {
-      reader.read(node);
-      for (int i = 0; i < reader.count() && !OwnerNode.isOccluded(node); i++) {
-        int type = reader.type(i);
-        if (hasTargets(type)) {
-          all(NodeNames.absolute(node, zone.origin()), type, reader.data(i).records())
-              .forEach(visitor);
-        }
-      }
-    }
-    SourceRecord.in(zone).stream()
-        .filter(source -> source.type() == RrType.ALIAS)
-        .forEach(alias ->
-            visitor.accept(
-                new RecordTarget(
-                    alias.owner(),
-                    alias.type(),
-                    alias.target(),
-                    ByteString.copyFrom(alias.target().wire()))));
   }
 
   public String dataText() {

@@ -9,10 +9,16 @@ import io.swarmdns.zone.check.SpfRecord;
 import io.swarmdns.zone.check.StoredZoneChecks;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.store.RRsetData;
+import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Describes a name for the checks of the records that refer to it.
 public final class TargetStates {
+  /// Keeps the reply about a thousand names well below the size limit of a message.
+  private static final int ADDRESSES_MAX = 64;
+
   private TargetStates() {}
 
   /// @param name a name at or below the zone's apex
@@ -30,11 +36,30 @@ public final class TargetStates {
               zone.source(name).isEmpty()
                   && zone.records(match.owner(), RrType.A).isEmpty()
                   && !zone.records(match.owner(), RrType.AAAA).isEmpty());
+      addAddresses(zone, match.owner(), state);
     }
     return state.build();
   }
 
-  static List<String> spf(List<byte[]> records) {
+  private static void addAddresses(
+      ZoneTargetLookup zone, DomainName owner, TargetState.Builder state) {
+    var source = zone.source(owner);
+    var addresses = new ArrayList<>(zone.records(owner, RrType.A));
+    addresses.addAll(zone.records(owner, RrType.AAAA));
+    state.setSteered(source.filter(it -> it.type() != RrType.ALIAS).isPresent());
+    if (source.isEmpty() && addresses.size() <= ADDRESSES_MAX) {
+      state
+          .getAddressesBuilder()
+          .addAllRdata(addresses.stream().map(ByteString::copyFrom).toList());
+    }
+  }
+
+  /// @param texts a TXT RRset
+  public static boolean hasSpf(@Nullable RRsetData texts) {
+    return texts != null && !spf(texts.records()).isEmpty();
+  }
+
+  public static List<String> spf(List<byte[]> records) {
     return records.stream().map(StoredZoneChecks::text).filter(SpfRecord::is).toList();
   }
 

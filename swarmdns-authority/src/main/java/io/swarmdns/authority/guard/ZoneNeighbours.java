@@ -12,7 +12,7 @@ public final class ZoneNeighbours {
 
   /// Returns the zone that answers a name. The clients of a public zone in the default view cannot
   /// query private zones.
-  public static Optional<ZoneId> closest(GroupContents state, ZoneId own, DomainName name) {
+  private static Optional<ZoneId> closest(GroupContents state, ZoneId own, DomainName name) {
     var settings = state.clusterSettings();
     boolean isInternal = settings.isPrivate(own) || !own.isInDefaultView();
     return ViewSettings.views(settings)

@@ -138,6 +138,10 @@ public final class FeatureLevel {
   /// The history records which RRsets were dynamic, and a disabled RRset can be dynamic.
   public static final int DYNAMIC_HISTORY = 13;
 
+  /// Every node can judge the imports of a plan as one change, and tolerates its intermediate
+  /// states.
+  public static final int WHOLE_PLANS = 13;
+
   /// The highest feature level that this build supports.
   public static final int CURRENT = 13;
 

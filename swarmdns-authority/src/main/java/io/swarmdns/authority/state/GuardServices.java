@@ -4,19 +4,20 @@ import io.swarmdns.authority.settings.Guard;
 import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.proto.AnswerEffect;
 import io.swarmdns.proto.GuardEvent;
-import io.swarmdns.proto.NameLookupReply.TargetState;
-import io.swarmdns.proto.NameReference;
 import io.swarmdns.proto.RRsetKey;
 import io.swarmdns.proto.RRsetUsage;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.ZoneVersion;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /// The services that the change guards need from the rest of the node.
@@ -28,30 +29,21 @@ public interface GuardServices {
   /// Runs blocking work.
   Executor workers();
 
-  /// The questions about a change that need statistics or other zones.
+  /// The questions about the change of one zone that need statistics or other zones.
   ///
   /// @param possibleChallenges the TXT RRsets that are exempt if an ACME challenge is delegated to
   ///   them
-  /// @param reverted the RRsets that are exempt unless a remaining record refers to them
-  /// @param findBroken returns the answers with new errors
-  /// @param isRemoved selects the references that the change removes
-  /// @param isReadable selects the zones whose records the author may read
+  /// @param recentAdditions the RRsets that are exempt unless a remaining record refers to them
+  /// @param suspects the changes that may give an existing answer a new error
+  /// @param hiddenHosts the names that lose the addresses of a wildcard, which counts if a record
+  ///   in use needs them
   record Inquiry(
       Protection protection,
       Set<RRsetKey> rrsets,
       Set<RRsetKey> possibleChallenges,
-      Set<RRsetKey> reverted,
-      Function<OtherRecords, List<AnswerEffect>> findBroken,
-      Predicate<NameReference> isRemoved,
-      Predicate<ZoneId> isReadable) {}
-
-  /// The committed records of the cluster.
-  ///
-  /// @param spfReferrers returns the readable records that include the SPF record at one of the
-  ///   given names in the changed zone
-  record OtherRecords(
-      Function<DomainName, TargetState> names,
-      Function<List<DomainName>, List<NameReference>> spfReferrers) {}
+      Set<RRsetKey> recentAdditions,
+      List<RRsetChange> suspects,
+      List<AnswerEffect> hiddenHosts) {}
 
   /// @param limits the reasons why queries, references or errors may have been missed
   record Assessment(
@@ -60,8 +52,30 @@ public interface GuardServices {
         new Assessment(new Usage(Map.of(), List.of()), List.of(), Set.of(), List.of());
   }
 
-  /// Uses the nodes that reply quickly. Blocks.
-  Assessment assess(Inquiry inquiry) throws InterruptedException;
+  /// The names on which assessments depend.
+  ///
+  /// @param lookedUp the names whose records were read
+  /// @param referenced the names whose references were searched
+  /// @param referencedTrees like `referenced`, but including all names below these
+  record ExaminedNames(
+      NavigableSet<DomainName> lookedUp,
+      Set<DomainName> referenced,
+      Set<DomainName> referencedTrees) {
+    public static ExaminedNames empty() {
+      return new ExaminedNames(new TreeSet<>(), new HashSet<>(), new HashSet<>());
+    }
+  }
+
+  /// Examines the zones of one request. Not thread-safe.
+  interface Review {
+    /// Uses the nodes that reply quickly. Blocks.
+    Assessment assess(Inquiry inquiry) throws InterruptedException;
+
+    ExaminedNames examinedNames();
+  }
+
+  /// @param isReadable selects the zones whose records the author may read
+  Review review(PlannedZones plan, Predicate<ZoneId> isReadable);
 
   /// Copies a zone from another node. The caller must release the copy. Blocks.
   ///

@@ -344,6 +344,9 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
             .setFromBackup(job.header().getZoneStream())
             .setWithOverrides(ImportBase.sendsOverrides(group.state()))
             .setLost(job.header().getLost());
+    if (job.header().hasJudgedSerial()) {
+      request.setJudgedSerial(job.header().getJudgedSerial());
+    }
     // After a change from this source, the next refresh does not rely on the recorded serial.
     return isLostReadOnly(job)
         ? request.setFromPrimary(true).setAuthor(RecoverySerials.AUTHOR).setSource(Source.RECOVERY)

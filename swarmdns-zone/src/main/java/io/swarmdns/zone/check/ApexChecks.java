@@ -75,11 +75,15 @@ final class ApexChecks {
     }
   }
 
-  static void warnings(CheckedNode apex, boolean hasNsec3, Findings findings) {
+  static void soaWarnings(CheckedNode apex, Findings findings) {
     long soa = apex.rrset(RrType.SOA);
     if (soa != 0) {
       soa(apex.owner(), soa, findings);
     }
+  }
+
+  static void warnings(CheckedNode apex, boolean hasNsec3, Findings findings) {
+    soaWarnings(apex, findings);
     long parameters = apex.rrset(RrType.NSEC3PARAM);
     if (parameters != 0) {
       nsec3(apex, parameters, hasNsec3, findings);

@@ -20,6 +20,7 @@ final class Findings {
   private int warnings;
 
   private final Predicate<DomainName> allowsErrors;
+  private final int eachMax;
 
   Findings() {
     this(_ -> false);
@@ -28,7 +29,12 @@ final class Findings {
   /// @param allowsErrors the names at which errors are only warnings, unless the zone cannot be
   ///   served with them
   Findings(Predicate<DomainName> allowsErrors) {
+    this(allowsErrors, EACH_MAX);
+  }
+
+  Findings(Predicate<DomainName> allowsErrors, int eachMax) {
     this.allowsErrors = allowsErrors;
+    this.eachMax = eachMax;
   }
 
   void error(DomainName owner, int type, int record, String message, String advice) {
@@ -41,7 +47,7 @@ final class Findings {
     if (isServable && allowsErrors.test(owner)) {
       var servers = type == 0 ? RdataRules.BIND : RdataRules.BIND_AND_KNOT;
       warning(owner, type, null, record, message + servers, advice);
-    } else if (errors++ < EACH_MAX) {
+    } else if (errors++ < eachMax) {
       list.add(new Finding(Severity.ERROR, owner, type, null, record, message, advice));
     }
   }
@@ -59,14 +65,18 @@ final class Findings {
       int record,
       String message,
       String advice) {
-    if (warnings++ < EACH_MAX) {
+    if (warnings++ < eachMax) {
       list.add(new Finding(Severity.WARNING, owner, type, data, record, message, advice));
     }
   }
 
   /// Returns whether both the error limit and the warning limit have been reached.
   boolean full() {
-    return errors >= EACH_MAX && warnings >= EACH_MAX;
+    return errors >= eachMax && warnings >= eachMax;
+  }
+
+  boolean hasOmitted() {
+    return errors > eachMax || warnings > eachMax;
   }
 
   List<Finding> list() {

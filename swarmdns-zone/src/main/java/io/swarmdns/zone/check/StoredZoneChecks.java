@@ -10,17 +10,19 @@ import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.OwnerNode;
 import io.swarmdns.zone.store.ZoneVersion;
-import io.swarmdns.zone.text.Problem;
 import io.swarmdns.zone.text.RecordTable;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Repeats the checks of the zone file reader and of typed input on a stored zone, as far as the
@@ -31,56 +33,109 @@ public final class StoredZoneChecks {
   private static final String QUOTES = "\u201c\u201d\u201e\u201f\u00ab\u00bb";
 
   /// The number of errors, and of warnings, at which one of the checks stops.
-  public static final int FINDINGS_MAX = Findings.EACH_MAX;
+  private static final int FINDINGS_MAX = 10_000;
 
-  private final Findings records = new Findings();
-  private final Findings mail = new Findings();
+  /// A stored zone is served despite its errors, like a file with `$ALLOW-ERRORS`.
+  private final Findings ofLoader = new Findings(_ -> true, FINDINGS_MAX);
+
+  private final Findings ofReader = newFindings();
+
+  /// The findings that loading a zone file does not report.
+  private final Findings ofPosition = newFindings();
+
+  private final Findings mail = newFindings();
   private final MissingDots missingDots;
   private final Set<DomainName> nameServers = new HashSet<>();
 
+  /// The names whose addresses are served only if they are glue, with one of their types.
+  private final Map<DomainName, Integer> occludedHosts = new TreeMap<>();
+
   /// @param ofMail the findings about SPF and DMARC records
-  public record Result(List<Finding> ofRecords, List<Finding> ofMail) {}
+  /// @param ofZoneFile the findings of both lists that loading the zone from a file also reports
+  /// @param hasMore whether findings were omitted because there are too many
+  public record Result(
+      List<Finding> ofRecords, List<Finding> ofMail, Set<Finding> ofZoneFile, boolean hasMore) {}
 
   private StoredZoneChecks(DomainName origin) {
     missingDots = new MissingDots(origin);
   }
 
-  /// The caller must keep the version alive.
+  private static Findings newFindings() {
+    return new Findings(_ -> false, FINDINGS_MAX);
+  }
+
+  /// Checks all names. The caller must keep the version alive.
   public static Result of(ZoneVersion zone, Instant now, NameHash hasher) {
     var checks = new StoredZoneChecks(zone.origin());
+    ZoneChecks.ofSavedZone(zone, now, hasher, checks.ofLoader);
     var reader = new NodeRRsets(zone.origin());
     var lookup = new OwnerLookup(hasher);
-    var hidden = new TreeMap<DomainName, Integer>();
     var nodes = zone.nodes();
     for (long node = nodes.next(); node != 0; node = nodes.next()) {
-      reader.read(node);
-      var owner = NodeNames.absolute(node, zone.origin());
-      if (reader.count() > 0 && !OwnerNode.isOccluded(node)) {
-        checks.checkWildcard(zone, lookup, owner);
-      } else if (OwnerNode.rrset(node, RrType.A) != 0 || OwnerNode.rrset(node, RrType.AAAA) != 0) {
-        hidden.put(owner, OwnerNode.rrset(node, RrType.A) != 0 ? RrType.A : RrType.AAAA);
-      }
-      for (int i = 0; i < reader.count(); i++) {
-        if (reader.type(i) != RrType.RRSIG && reader.type(i) != RrType.NSEC) {
-          checks.check(owner, reader.type(i), reader.data(i).records());
-        }
+      checks.checkNode(zone, node, reader, lookup);
+    }
+    return checks.result();
+  }
+
+  /// Checks some names of a zone, except for signatures and NSEC chains. An address counts as glue
+  /// only if the names include its NS RRset. The caller must keep the version alive.
+  public static Result at(ZoneVersion zone, Collection<DomainName> names, NameHash hasher) {
+    var checks = new StoredZoneChecks(zone.origin());
+    new ZoneChecks(hasher).warningsAt(zone, names, checks.ofLoader);
+    if (names.contains(zone.origin())) {
+      ApexChecks.soaWarnings(new CheckedNode(zone.origin()).at(zone.apex()), checks.ofLoader);
+    }
+    var reader = new NodeRRsets(zone.origin());
+    var lookup = new OwnerLookup(hasher);
+    for (var name : names) {
+      long node = lookup.find(zone, name);
+      if (node != 0) {
+        checks.checkNode(zone, node, reader, lookup);
       }
     }
-    hidden.keySet().removeAll(checks.nameServers);
-    hidden.forEach((owner, type) ->
-        checks.records.warning(
+    return checks.result();
+  }
+
+  private void checkNode(ZoneVersion zone, long node, NodeRRsets reader, OwnerLookup lookup) {
+    reader.read(node);
+    var owner = NodeNames.absolute(node, zone.origin());
+    var servers = reader.ofType(RrType.NS);
+    if (OwnerNode.isOccluded(node)) {
+      Stream.of(RrType.A, RrType.AAAA)
+          .filter(type -> OwnerNode.rrset(node, type) != 0)
+          .forEach(type -> occludedHosts.putIfAbsent(owner, type));
+    } else if (reader.count() > 0) {
+      checkWildcard(zone, lookup, owner);
+      for (byte[] rdata : servers == null ? List.<byte[]>of() : servers.records()) {
+        nameServers.add(DomainName.ofWire(rdata, 0, rdata.length));
+      }
+    }
+    for (int i = 0; i < reader.count(); i++) {
+      if (reader.type(i) != RrType.RRSIG && reader.type(i) != RrType.NSEC) {
+        check(owner, reader.type(i), reader.data(i).records());
+      }
+    }
+  }
+
+  private Result result() {
+    occludedHosts.keySet().removeAll(nameServers);
+    occludedHosts.forEach((owner, type) ->
+        ofPosition.warning(
             owner,
             type,
             "the address is hidden by a delegation or a DNAME record, and is not glue",
             "move or delete the record"));
     // An import only warns about several SPF records, which are an error here.
-    return new Result(
-        Stream.concat(
-                ZoneChecks.ofSavedZone(zone, now, hasher).stream()
-                    .filter(each -> !each.message().equals(NodeChecks.SEVERAL_SPF)),
-                checks.records.list().stream())
-            .toList(),
-        checks.mail.list());
+    Predicate<Finding> isSeveralSpf = each -> each.message().equals(NodeChecks.SEVERAL_SPF);
+    var ofRecords = new ArrayList<>(ofLoader.list());
+    ofRecords.removeIf(isSeveralSpf);
+    ofRecords.addAll(ofReader.list());
+    var ofZoneFile = new HashSet<>(ofRecords);
+    mail.list().stream().filter(isSeveralSpf).forEach(ofZoneFile::add);
+    ofRecords.addAll(ofPosition.list());
+    boolean hasMore =
+        Stream.of(ofLoader, ofReader, ofPosition, mail).anyMatch(Findings::hasOmitted);
+    return new Result(ofRecords, mail.list(), ofZoneFile, hasMore);
   }
 
   /// Returns the names to which a TXT record refers if it is an SPF record.
@@ -91,17 +146,6 @@ public final class StoredZoneChecks {
   /// Whether a TXT record is meant as a DMARC record.
   public static boolean isDmarc(byte[] rdata) {
     return MailPolicyChecks.isDmarc(text(rdata));
-  }
-
-  /// Returns the first error in the mail policy of one RRset that needs no lookup.
-  public static Optional<String> mailError(
-      DomainName origin, DomainName owner, int type, List<byte[]> records) {
-    var checks = new StoredZoneChecks(origin);
-    checks.check(owner, type, records);
-    return checks.mail.list().stream()
-        .filter(finding -> finding.severity() == Problem.Severity.ERROR)
-        .map(Finding::message)
-        .findFirst();
   }
 
   /// A name such as `_443._tcp.www` makes `www` an empty non-terminal, which no wildcard matches
@@ -120,7 +164,7 @@ public final class StoredZoneChecks {
                 .map(parent -> "*." + parent)
                 .orElse("*."));
     if ((node == 0 || OwnerNode.rrsetCount(node) == 0) && lookup.find(zone, wildcard) != 0) {
-      records.warning(
+      ofPosition.warning(
           host,
           RrType.A,
           "the name does not match " + wildcard + ", because " + owner + " exists",
@@ -130,7 +174,7 @@ public final class StoredZoneChecks {
 
   private void check(DomainName owner, int type, List<byte[]> rrset) {
     if (missingDots.isIn(owner)) {
-      records.warning(
+      ofReader.warning(
           owner,
           type,
           "the name ends in the zone's name twice",
@@ -138,12 +182,9 @@ public final class StoredZoneChecks {
               + missingDots.intendedName(owner.wire(), 0));
     }
     for (byte[] rdata : rrset) {
-      if (type == RrType.NS) {
-        nameServers.add(DomainName.ofWire(rdata, 0, rdata.length));
-      }
       int at = missingDots.in(RecordTable.form(type), rdata, 0, rdata.length);
       if (at >= 0) {
-        records.warning(
+        ofReader.warning(
             owner,
             type,
             ByteBuffer.wrap(rdata),
@@ -174,13 +215,13 @@ public final class StoredZoneChecks {
         .filter(c -> AsciiNames.isInvisible(c) || QUOTES.indexOf(c) >= 0)
         .findFirst()
         .ifPresent(c ->
-            records.warning(
+            ofReader.warning(
                 owner,
                 RrType.TXT,
                 "the text contains the unusual character " + AsciiNames.named(c),
                 "remove it unless it is intended"));
     if (text.matches("(?s)v=DKIM1;?|\\(\\s*v=DKIM.*")) {
-      records.warning(
+      ofReader.warning(
           owner,
           RrType.TXT,
           "the DKIM record is cut off or has parentheses in its text",

@@ -18,6 +18,7 @@ import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.Problem.Severity;
 import java.lang.ref.Reference;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -64,13 +65,18 @@ public record ZoneChecks(NameHash hasher, WholeZones wholeZones) implements Zone
   /// Checks a zone from a backup like a zone file that has `$ALLOW-ERRORS` for every name.
   @Internal
   public static List<Finding> ofSavedZone(ZoneVersion version, Instant now, NameHash hasher) {
+    return ofSavedZone(version, now, hasher, new Findings(_ -> true));
+  }
+
+  static List<Finding> ofSavedZone(
+      ZoneVersion version, Instant now, NameHash hasher, Findings findings) {
     var name = new ParsedName(hasher);
     try {
       return findings(
           version,
           now,
           name,
-          _ -> true,
+          findings,
           (owner, type) -> SourceRecord.isDerived(version, owner, type));
     } finally {
       Reference.reachabilityFence(name); // It owns off-heap memory.
@@ -84,7 +90,7 @@ public record ZoneChecks(NameHash hasher, WholeZones wholeZones) implements Zone
   /// @param name a working buffer for lookups, created with the same hasher as the version
   static List<Finding> findings(
       ZoneVersion version, Instant now, ParsedName name, Predicate<DomainName> allowsErrors) {
-    return findings(version, now, name, allowsErrors, (_, _) -> false);
+    return findings(version, now, name, new Findings(allowsErrors), (_, _) -> false);
   }
 
   /// @param isDerived selects the RRsets that a source record has produced, and so cannot conflict
@@ -93,9 +99,8 @@ public record ZoneChecks(NameHash hasher, WholeZones wholeZones) implements Zone
       ZoneVersion version,
       Instant now,
       ParsedName name,
-      Predicate<DomainName> allowsErrors,
+      Findings findings,
       BiPredicate<DomainName, Integer> isDerived) {
-    var findings = new Findings(allowsErrors);
     var node = new CheckedNode(version.origin());
     var transfers = new TransferChecks(version, node, findings);
     var targets = new TargetChecks(version, name, findings);
@@ -212,7 +217,10 @@ public record ZoneChecks(NameHash hasher, WholeZones wholeZones) implements Zone
 
   /// Returns the warnings for the edited names.
   public List<Finding> warningsAt(ZoneVersion version, List<DomainName> edited) {
-    var findings = new Findings();
+    return warningsAt(version, edited, new Findings());
+  }
+
+  List<Finding> warningsAt(ZoneVersion version, Collection<DomainName> edited, Findings findings) {
     var node = new CheckedNode(version.origin());
     var lookup = new OwnerLookup(hasher);
     var targets = new TargetChecks(version, new ParsedName(hasher), findings);

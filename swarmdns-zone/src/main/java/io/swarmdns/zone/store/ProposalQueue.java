@@ -31,6 +31,11 @@ final class ProposalQueue {
     return steps == null ? null : steps.getLast();
   }
 
+  /// Returns the pending steps for a zone, oldest first.
+  List<ZoneStep> steps(ZoneId zone) {
+    return List.copyOf(stepsByZone.getOrDefault(zone, new ArrayDeque<>()));
+  }
+
   void add(Proposal proposal) {
     proposals.add(proposal);
     for (var step : proposal.steps()) {
@@ -100,7 +105,7 @@ final class ProposalQueue {
   /// Reapplies the pending edits of a zone on top of the zone's compacted image. Stops at the first
   /// pending step that replaces or removes the whole zone.
   void rebase(ZoneVersion before, ZoneVersion rebased, Workbench workbench) {
-    var steps = List.copyOf(stepsByZone.getOrDefault(before.id(), new ArrayDeque<>()));
+    var steps = steps(before.id());
     List<ZoneVersion> moved = new ArrayList<>();
     boolean done = false;
     try {

@@ -7,11 +7,15 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
@@ -499,6 +503,33 @@ public final class ZoneStore {
     reader.accept(
         previous.isPresent() ? previous.get().next() : currentVersion(zone), newest.version(zone));
     return true;
+  }
+
+  /// Returns the results for a zone of the pending proposals other than the given one, oldest
+  /// first.
+  @Internal
+  public synchronized List<ZoneResult> otherPendingResults(Proposal own, ZoneId zone) {
+    return proposals.steps(zone).stream()
+        .filter(step -> !own.steps().contains(step))
+        .map(ZoneStep::result)
+        .toList();
+  }
+
+  /// Waits until the changes of a zone that are pending now have been published or discarded. The
+  /// listeners know the returned version, unless the wait has timed out.
+  ///
+  /// @return the zone's published serial; empty if the zone does not exist
+  @Internal
+  public synchronized OptionalInt awaitPending(ZoneId zone, Duration timeout)
+      throws InterruptedException {
+    var awaited = proposals.steps(zone);
+    long endNanos = System.nanoTime() + timeout.toNanos();
+    while (!Collections.disjoint(awaited, proposals.steps(zone))
+        && endNanos - System.nanoTime() > 0) {
+      TimeUnit.NANOSECONDS.timedWait(this, endNanos - System.nanoTime());
+    }
+    var version = currentVersion(zone);
+    return version == null ? OptionalInt.empty() : OptionalInt.of(version.serial());
   }
 
   /// Drops the newest pending proposal. Does nothing if the proposal is no longer pending.

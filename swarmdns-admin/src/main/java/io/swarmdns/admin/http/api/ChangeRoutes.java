@@ -139,16 +139,19 @@ public final class ChangeRoutes {
   private static void commitOrPlan(ApiCall call, Changeset.Builder changeset) throws IOException {
     call.requireKnownParameters();
     changeset.addAllOverride(overrides(call));
-    var edits = call.edits();
+    var edits = call.edits().withWarnings();
     call.reply(
         call.isDryRun()
             ? ApiEditSubmitter.plans(edits.plan(changeset))
             : withRecordWarnings(call, changeset, edits.commit(changeset)));
   }
 
-  /// Adds the warnings of the change's diff, as swarmctl does.
+  /// Adds the warnings of the change's diff, if the zone's holder is too old to report them itself.
   static ChangeResult withRecordWarnings(
       ApiCall call, Changeset.Builder changeset, ChangeResult result) {
+    if (result.getCommitted().getReportsWarnings()) {
+      return result;
+    }
     // A new or replaced zone has no difference. Otherwise, a refusal means that the holder lags
     // behind.
     boolean hasDifference = changeset.getZonesList().stream().allMatch(ZoneEdit::hasOperations);
@@ -215,7 +218,7 @@ public final class ChangeRoutes {
     call.reply(
         call.isDryRun()
             ? ApiEditSubmitter.plans(call.edits().planImport(header, noText))
-            : call.edits().importZone(header, noText));
+            : call.edits().withWarnings().importZone(header, noText));
   }
 
   private static void release(ApiCall call) throws IOException, InterruptedException {

@@ -149,7 +149,9 @@ record ImportAction(ApiCall call, List<String> overrides) {
       ImportHeader.Builder header, ImportFile text, ClientInterceptor... lines)
       throws IOException, InterruptedException {
     try (var in = text.open()) {
-      return call.edits().importZone(header, () -> in.readNBytes(CHUNK_BYTES), lines);
+      return call.edits()
+          .withWarnings()
+          .importZone(header, () -> in.readNBytes(CHUNK_BYTES), lines);
     }
   }
 
@@ -182,7 +184,7 @@ record ImportAction(ApiCall call, List<String> overrides) {
     // Only the plan of a changeset has the warnings about the resulting zone.
     var warnings = Stream.concat(warnings(operations, steering), requireAccepted(plan).stream());
     steering.commit(call);
-    return withWarnings(call.edits().commit(changeset), warnings);
+    return withWarnings(call.edits().withWarnings().commit(changeset), warnings);
   }
 
   private void requireValid(Conversion<?> conversion) {

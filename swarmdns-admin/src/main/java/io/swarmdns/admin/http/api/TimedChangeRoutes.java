@@ -64,7 +64,7 @@ public final class TimedChangeRoutes {
     var changeset = body.getChangesetBuilder().addAllOverride(ChangeRoutes.overrides(call));
     changeset.getZonesList().forEach(edit -> call.requireZone(ApiNames.zone(edit.getOrigin())));
     changeset.getPreconditionsList().forEach(it -> call.requireZone(ApiNames.zone(it.getOrigin())));
-    var edits = call.edits();
+    var edits = call.edits().withWarnings();
     call.reply(
         call.isDryRun()
             ? ApiEditSubmitter.plans(edits.plan(changeset, body.getTiming()))
@@ -92,6 +92,6 @@ public final class TimedChangeRoutes {
         Changeset.newBuilder()
             .setComment(call.parameter("comment"))
             .addAllOverride(ChangeRoutes.overrides(call));
-    call.reply(call.edits().endTimedChange(end, changeset));
+    call.reply(call.edits().withWarnings().endTimedChange(end, changeset));
   }
 }

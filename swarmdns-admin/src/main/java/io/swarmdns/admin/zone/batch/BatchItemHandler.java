@@ -31,6 +31,7 @@ import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.TextSource;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /// Runs the individual calls of a batch, each with the permission check of the corresponding single
 /// call. Blocks.
@@ -151,7 +152,7 @@ public record BatchItemHandler(
       if (!tracker.warning().isEmpty() || !tracker.warnings().isEmpty()) {
         responses.send(EditReplies.of(tracker.message()));
       }
-      handlers.edits().sendOutcome(outcome, header, responses);
+      handlers.edits().sendOutcome(outcome, header, Optional.empty(), responses);
     });
   }
 

@@ -1,86 +1,196 @@
 package io.swarmdns.admin.zone.edit;
 
+import io.grpc.Deadline;
+import io.swarmdns.admin.finding.CheckFinding;
+import io.swarmdns.admin.finding.NewFindings;
+import io.swarmdns.admin.lookup.NameLookups;
+import io.swarmdns.admin.lookup.PlannedReferences;
+import io.swarmdns.admin.lookup.StoredNames;
+import io.swarmdns.admin.rpc.Actor;
+import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.Diagnostics;
+import io.swarmdns.admin.rpc.ZoneVisibility;
+import io.swarmdns.authority.guard.TargetStates;
+import io.swarmdns.authority.state.PlannedZone;
+import io.swarmdns.authority.state.PlannedZone.Side;
+import io.swarmdns.authority.state.PlannedZones;
 import io.swarmdns.authority.timed.TimedWarnings;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneEdit;
-import io.swarmdns.zone.check.Finding;
-import io.swarmdns.zone.check.ZoneChecks;
-import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.proto.ZoneFinding;
+import io.swarmdns.system.Plural;
+import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
-import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.store.RRsetChange;
-import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.ZoneStore;
-import io.swarmdns.zone.store.ZoneVersion;
-import io.swarmdns.zone.text.RecordTypes;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 
-/// Finds likely mistakes in the records that an edit changes. Existing problems in other records of
-/// the same names are not reported.
-public final class ChangeWarnings {
-  /// When a change removes a name's addresses, the zone is searched for records that still refer to
-  /// that name. The search reads the whole zone, so it is skipped in zones with more records than
-  /// this.
-  private static final int SEARCHED_RECORDS_MAX = 200_000;
+/// Finds the likely mistakes of a request, for its preview, its commit and its diff. Existing
+/// problems are not reported. Blocks.
+///
+/// @param deadline ends the calls to other nodes
+public record ChangeWarnings(
+    AdminContext context, NameLookups lookups, Actor actor, Optional<Deadline> deadline) {
+  /// The limit on the findings about one zone.
+  private static final int LISTED_MAX = 100;
 
-  private static final byte[] SPF = "v=spf1".getBytes(StandardCharsets.US_ASCII);
+  /// The form in which the author has sent the change.
+  public enum Input {
+    RECORDS,
+    /// Loading the file reports its own warnings, with their line numbers.
+    ZONE_FILE
+  }
 
-  private ChangeWarnings() {}
+  public ChangeWarnings(AdminContext context, NameLookups lookups, Actor actor) {
+    this(context, lookups, actor, Optional.empty());
+  }
 
-  /// @param after the zone version that includes the changes; the caller must hold a lease on it
-  /// @param store the store that the version belongs to
-  public static List<TextProblem> of(ZoneVersion after, ZoneStore store, List<RRsetChange> all) {
-    var changes = NoteKind.without(all);
-    var checks = new ZoneChecks(store.hasher());
-    var names = changes.stream().map(RRsetChange::owner).distinct().toList();
-    var found =
-        new ArrayList<>(
-            checks.warningsAt(after, names).stream()
-                .filter(finding -> changes.stream().anyMatch(change -> concerns(change, finding)))
-                .toList());
-    var withoutAddress =
-        changes.stream()
-            .filter(change -> change.type() == RrType.A || change.type() == RrType.AAAA)
-            .filter(change -> change.after() == null)
-            .map(RRsetChange::owner)
-            .collect(Collectors.toSet());
-    if (!withoutAddress.isEmpty() && after.recordCount() <= SEARCHED_RECORDS_MAX) {
-      checks.leadingTo(after, withoutAddress).stream()
-          .filter(finding -> !found.contains(finding))
-          .forEach(found::add);
+  /// Returns the warnings by planned zone. The first zone also gets those about other zones.
+  public Map<ZoneId, List<TextProblem>> of(PlannedZones plan, Input input) {
+    var byZone = new LinkedHashMap<ZoneId, List<TextProblem>>();
+    if (plan.zones().isEmpty()) {
+      return byZone;
     }
-    var problems = new ArrayList<>(found.stream().map(ChangeWarnings::problem).toList());
-    changes.stream()
-        .filter(change -> hasSpf(change.before()) && !hasSpf(change.after()))
-        .map(change ->
-            Diagnostics.about(
-                    "spf-removed",
-                    after.id(),
-                    change.owner() + ": this change removes the SPF record")
-                .setAdvice(
-                    "to add a record and keep the existing ones, use swarmctl record add ZONE NAME TYPE DATA")
-                .setOwner(change.owner().toString())
-                .setType("TXT")
-                .build())
-        .forEach(problems::add);
-    var timed = new TimedWarnings(after, store.hasher());
-    problems.addAll(timed.of(all));
-    try (var base =
-        after.isOverlay() ? store.lease(ZoneId.of(after.origin())).orElse(null) : null) {
-      if (base != null) {
-        problems.addAll(timed.ofOverrides(all, base.get().notes()));
+    plan.zones().forEach(zone -> byZone.put(zone.id(), new ArrayList<>()));
+    var isReadable =
+        actor
+            .scope()
+            .readable(context.clusterSettings(), actor.apiKey())
+            .and(ZoneVisibility.ofCaller(context));
+    var stored = new StoredNames(context, lookups, deadline);
+    var findings =
+        new NewFindings(stored, plan, new PlannedReferences(stored, plan), isReadable).ofRequest();
+
+    var ofFirst = byZone.firstEntry().getValue();
+    findings
+        .gained()
+        .forEach((id, gained) -> {
+          var shown = new ArrayList<>(gained);
+          removeInherited(id, shown, findings.gained());
+          if (plan.isJudgedHere(id)) {
+            shown.removeIf(finding -> input == Input.ZONE_FILE && finding.isOfZoneFile());
+            if (!isReadable.test(id)) {
+              keepChangedNames(plan.find(id).orElseThrow(), shown);
+            }
+          }
+          byZone.getOrDefault(id, ofFirst).addAll(warnings(id, shown));
+        });
+    for (var zone : plan.zones()) {
+      boolean isHidden = zone.kind() == PlannedZone.Kind.INHERITED && !isReadable.test(zone.id());
+      if (input == Input.RECORDS && !isHidden) {
+        Objects.requireNonNull(byZone.get(zone.id())).addAll(ofEdit(zone));
       }
     }
-    return problems;
+    findings.limits().forEach(limit -> ofFirst.add(Diagnostics.remark("not-checked", limit)));
+    return byZone;
+  }
+
+  /// Returns the warnings about an imported zone, and about the overlays that follow it.
+  public static List<TextProblem> withOverlays(
+      PlannedZones plan, Map<ZoneId, List<TextProblem>> warnings, ZoneId zone) {
+    var all = new ArrayList<>(warnings.getOrDefault(zone, List.of()));
+    plan.overlaysFollowing(zone)
+        .forEach(overlay -> all.addAll(warnings.getOrDefault(overlay, List.of())));
+    return all;
+  }
+
+  /// An overlay has the findings of the records that it inherits.
+  private static void removeInherited(
+      ZoneId zone, List<CheckFinding> findings, Map<ZoneId, List<CheckFinding>> all) {
+    if (!zone.isInDefaultView()) {
+      var ofBase = new HashSet<ZoneFinding>();
+      for (var finding : all.getOrDefault(ZoneId.of(zone.origin()), List.of())) {
+        ofBase.add(finding.message().toBuilder().setZone(zone.toString()).build());
+      }
+      findings.removeIf(finding -> ofBase.contains(finding.message()));
+    }
+  }
+
+  /// A key that is limited to some names must not learn about the other records of its zone.
+  private static void keepChangedNames(PlannedZone zone, List<CheckFinding> findings) {
+    var owners = new HashSet<String>();
+    zone.changes().forEach(change -> owners.add(change.owner().toString()));
+    findings.removeIf(finding -> !owners.contains(finding.message().getOwner()));
+  }
+
+  private static List<TextProblem> warnings(ZoneId zone, List<CheckFinding> findings) {
+    var warnings = new LinkedHashSet<TextProblem>();
+    findings.stream().limit(LISTED_MAX).forEach(finding -> warnings.add(warning(zone, finding)));
+    if (findings.size() > LISTED_MAX) {
+      var message =
+          "the change adds %s; see swarmctl zone check %s"
+              .formatted(Plural.of(findings.size() - LISTED_MAX, "further finding"), zone);
+      warnings.add(Diagnostics.about("record", zone, message).build());
+    }
+    return List.copyOf(warnings);
+  }
+
+  private static TextProblem warning(ZoneId zone, CheckFinding finding) {
+    var found = finding.message();
+    var place = zone.isInDefaultView() ? "" : " in view " + zone.view();
+    // Released programs know the mistakes that a zone file can show by the code `record`.
+    return Diagnostics.about(
+            finding.isOfZoneFile() ? "record" : found.getCode(),
+            zone,
+            found.getOwner() + place + ": " + found.getMessage())
+        .setAdvice(found.getAdvice())
+        .setOwner(found.getOwner())
+        .setType(found.getType())
+        .setData(found.getData())
+        .build();
+  }
+
+  /// Returns the warnings that concern an edit itself, rather than the resulting records.
+  private List<TextProblem> ofEdit(PlannedZone zone) {
+    var after = zone.version(Side.AFTER).orElse(null);
+    if (after == null || zone.edit().isEmpty()) {
+      return List.of();
+    }
+    var changes =
+        zone.edit().get().stream().filter(it -> !SigningPlan.isOurs(it, after.origin())).toList();
+    var warnings = new ArrayList<TextProblem>();
+    if (zone.kind() != PlannedZone.Kind.INHERITED) {
+      changes.stream()
+          .filter(ChangeWarnings::removesSpf)
+          .forEach(change -> warnings.add(spfRemoved(zone.id(), change.owner())));
+    }
+    var timed = new TimedWarnings(after, context.state().hasher());
+    warnings.addAll(timed.of(changes));
+    if (after.isOverlay()) {
+      try (var base = context.state().leaseInAnyGroup(ZoneId.of(after.origin())).orElse(null)) {
+        if (base != null) {
+          warnings.addAll(timed.ofOverrides(changes, base.get().notes()));
+        }
+      }
+    }
+    warnings.addAll(new ViewWarnings(context).ofChanges(after, changes));
+    return warnings;
+  }
+
+  /// An SPF record is easily overwritten when another TXT record is set for the same name.
+  private static boolean removesSpf(RRsetChange change) {
+    return change.type() == RrType.TXT
+        && TargetStates.hasSpf(change.before())
+        && !TargetStates.hasSpf(change.after());
+  }
+
+  private static TextProblem spfRemoved(ZoneId zone, DomainName owner) {
+    return Diagnostics.about("spf-removed", zone, owner + ": this change removes the SPF record")
+        .setAdvice(
+            "to add a record and keep the existing ones, use swarmctl record add ZONE NAME TYPE DATA")
+        .setOwner(owner.toString())
+        .setType("TXT")
+        .build();
   }
 
   /// Returns the warnings about valid operations that have left a zone unchanged.
@@ -97,41 +207,5 @@ public final class ChangeWarnings {
       }
     }
     return List.copyOf(warnings);
-  }
-
-  /// Returns the warnings about the apex of a zone that a changeset creates or replaces.
-  static List<TextProblem> ofApex(ZoneVersion version, NameHash hasher) {
-    return new ZoneChecks(hasher)
-        .warningsAt(version, List.of(version.origin())).stream()
-            .map(ChangeWarnings::problem)
-            .toList();
-  }
-
-  private static TextProblem problem(Finding finding) {
-    return TextProblem.newBuilder()
-        .setCode("record")
-        .setMessage(finding.text())
-        .setAdvice(finding.advice())
-        .setOwner(finding.owner().toString())
-        .setType(finding.type() == 0 ? "" : RecordTypes.name(finding.type()))
-        .setData(Diagnostics.data(finding))
-        .build();
-  }
-
-  /// Returns whether a TXT RRset contains an SPF record (RFC 7208). An SPF record is easily
-  /// overwritten by accident when another TXT record is set for the same name.
-  private static boolean hasSpf(@Nullable RRsetData data) {
-    return data != null
-        && data.records().stream()
-            .anyMatch(record ->
-                record.length > SPF.length
-                    && Arrays.equals(record, 1, 1 + SPF.length, SPF, 0, SPF.length));
-  }
-
-  /// Returns whether the change may have caused the finding. An NS or DNAME change counts for all
-  /// types at its name, because it can hide other records.
-  private static boolean concerns(RRsetChange change, Finding finding) {
-    boolean hides = change.type() == RrType.NS || change.type() == RrType.DNAME;
-    return change.owner().equals(finding.owner()) && (hides || change.type() == finding.type());
   }
 }

@@ -1,7 +1,6 @@
 package io.swarmdns.admin.zone.edit;
 
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.admin.rpc.Diagnostics;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.convert.RecordComments;
 import io.swarmdns.convert.SkeletonText;
@@ -10,15 +9,12 @@ import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.OperationOrBuilder;
 import io.swarmdns.proto.RRsetPatch;
 import io.swarmdns.proto.RecordEntry;
-import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneText;
 import io.swarmdns.zone.input.InvalidInputException;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 
 /// Replaces the convenient forms in a changeset with those that the leader of any release
@@ -134,29 +130,5 @@ public final class ChangesetExpansion {
         .getRrsetBuilder()
         .clearComments()
         .addAllComments(comments);
-  }
-
-  /// Returns the warnings about the skeletons of a committed changeset.
-  static List<TextProblem> warnings(EditRequest request, Settings cluster) {
-    var warnings = new ArrayList<TextProblem>();
-    for (var edit : request.getChangeset().getZonesList()) {
-      if (edit.getCreate().hasSkeleton()) {
-        var zone = Arguments.zone(edit.getOrigin());
-        for (var name :
-            SkeletonText.withoutAddresses(
-                zone.origin().toString(), edit.getCreate().getSkeleton(), cluster.zoneDefaults())) {
-          var message =
-              "the name server %s is inside the zone, but has no A or AAAA record; add one with: swarmctl record add %s %1$s A ADDRESS"
-                  .formatted(name, zone);
-          warnings.add(
-              Diagnostics.about("record", zone, message)
-                  .setOwner(zone.origin().toString())
-                  .setType("NS")
-                  .setData(name)
-                  .build());
-        }
-      }
-    }
-    return warnings;
   }
 }

@@ -1,8 +1,10 @@
 package io.swarmdns.admin.zone.edit;
 
 import io.grpc.Context;
+import io.swarmdns.admin.lookup.NameLookups;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.admin.rpc.HistoryAccess;
 import io.swarmdns.admin.rpc.ZoneNotFound;
@@ -23,17 +25,28 @@ import io.swarmdns.proto.Wait;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.ZoneVersion;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /// Submits edits for the zones of one placement group to the group's leader, and reports the
 /// outcome to the client. [#edit] never blocks: edits that need blocking steps, such as creating or
 /// deleting a zone in a group other than 0, run in the worker pool.
 public record EditHandler(
-    AdminContext context, GroupContext group, ZoneNameRegistry names, CallExecutor calls) {
+    AdminContext context,
+    GroupContext group,
+    ZoneNameRegistry names,
+    CallExecutor calls,
+    NameLookups lookups) {
+
+  private static final int WARNINGS_PER_MESSAGE = 100;
 
   public void edit(Actor actor, EditRequest sent, ResponseStream<EditProgress> responses) {
     var request = ChangesetExpansion.of(sent, context.clusterSettings());
@@ -42,7 +55,7 @@ public record EditHandler(
       responses.complete(EditReplies.of(rejection.get()));
       return;
     }
-    var submission = actor.submission(request.getChangeset(), request.getWait()).build();
+    var submission = submission(actor, request).build();
     if (names.needsReservation(submission)
         || zones(request, EditHandler::createsZone)
             .anyMatch(zone ->
@@ -72,8 +85,20 @@ public record EditHandler(
       sendOutcome(new EditOutcome.Rejected(rejection.get()), request, responses);
       return;
     }
-    var submission = actor.submission(request.getChangeset(), request.getWait()).setBulk(true);
-    submit(submission.build(), request, responses);
+    submit(submission(actor, request).setBulk(true).build(), request, responses);
+  }
+
+  /// A follower can check a change only after it has learned of the commit.
+  private static SubmitRequest.Builder submission(Actor actor, EditRequest request) {
+    return actor.submission(
+        request.getChangeset(), wantsWarnings(request) ? Wait.LIVE : request.getWait());
+  }
+
+  /// The node has always reported the mistakes of a skeleton, because it generates those records.
+  private static boolean wantsWarnings(EditRequest request) {
+    return request.getReportWarnings()
+        || request.getChangeset().getZonesList().stream()
+            .anyMatch(edit -> edit.getCreate().hasSkeleton());
   }
 
   private Optional<Refused> rejection(EditRequest request) {
@@ -136,62 +161,106 @@ public record EditHandler(
 
   /// Runs on the editor's thread. A rejection is passed to a worker, because searching for a
   /// similar zone name to suggest would delay the editor. So is a change that must wait for ALIAS
-  /// lookups.
+  /// lookups, or be checked.
+
   private void onOutcome(
       EditOutcome outcome, EditRequest request, ResponseStream<EditProgress> responses) {
-    if (outcome instanceof EditOutcome.Rejected || AliasWarnings.concerns(outcome)) {
+    if (outcome instanceof EditOutcome.Rejected
+        || AliasWarnings.concerns(outcome)
+        || wantsWarnings(request)) {
       calls.run(responses, () -> sendOutcome(outcome, request, responses));
     } else {
       sendOutcome(outcome, request, responses);
     }
   }
 
+  /// @param replaced the zone's version before the import, if the header asks for warnings
   public void sendOutcome(
-      EditOutcome outcome, ImportHeader header, ResponseStream<EditProgress> responses) {
+      EditOutcome outcome,
+      ImportHeader header,
+      Optional<ZoneVersion> replaced,
+      ResponseStream<EditProgress> responses) {
+    var checked =
+        new CommitWarnings.Request(
+            Set.of(Arguments.zone(header)), ChangeWarnings.Input.ZONE_FILE, replaced);
     sendOutcome(
         outcome,
         new LiveWait(header.getWait(), header.getWaitMillis(), header.getWaitIsBudget()),
+        Optional.of(checked).filter(_ -> header.getReportWarnings()),
         responses);
   }
 
   public void sendOutcome(
       EditOutcome outcome, EditRequest request, ResponseStream<EditProgress> responses) {
-    if (outcome instanceof EditOutcome.Committed committed) {
-      var warnings =
-          new ArrayList<>(ChangesetExpansion.warnings(request, context.clusterSettings()));
-      if (committed.zones().isEmpty()) {
-        request
-            .getChangeset()
-            .getZonesList()
-            .forEach(edit -> warnings.addAll(ChangeWarnings.ofNoEffect(group.store(), edit)));
-      }
-      for (var warning : warnings) {
-        responses.send(EditReplies.of(ImportProgress.newBuilder().addWarnings(warning).build()));
+    if (outcome instanceof EditOutcome.Committed committed && committed.zones().isEmpty()) {
+      for (var edit : request.getChangeset().getZonesList()) {
+        sendWarnings(ChangeWarnings.ofNoEffect(group.store(), edit), responses);
       }
     }
     sendOutcome(
         outcome,
         new LiveWait(request.getWait(), request.getWaitMillis(), request.getWaitIsBudget()),
+        wantsWarnings(request) ? Optional.of(checked(request, outcome)) : Optional.empty(),
         responses);
+  }
+
+  /// The end of a timed change names its zone outside the changeset, but commits that zone first.
+  private static CommitWarnings.Request checked(EditRequest request, EditOutcome outcome) {
+    var named = zones(request, _ -> true).collect(Collectors.toCollection(HashSet::new));
+    if (outcome instanceof EditOutcome.Committed(_, var zones, _) && named.isEmpty()) {
+      zones.stream().limit(1).forEach(zone -> named.add(ZoneId.parse(zone.getOrigin())));
+    }
+    return new CommitWarnings.Request(named, ChangeWarnings.Input.RECORDS, Optional.empty());
+  }
+
+  private static void sendWarnings(
+      List<TextProblem> warnings, ResponseStream<EditProgress> responses) {
+    warnings.stream()
+        .gather(Gatherers.windowFixed(WARNINGS_PER_MESSAGE))
+        .forEach(some -> responses.send(EditReplies.ofWarnings(some)));
   }
 
   /// Sends the outcome, waits until the live nodes serve the edit if the client requested that, and
   /// completes the call.
+  ///
+  /// @param checked present if the client wants the warnings of the change, which blocks
   private void sendOutcome(
-      EditOutcome outcome, LiveWait wait, ResponseStream<EditProgress> responses) {
+      EditOutcome outcome,
+      LiveWait wait,
+      Optional<CommitWarnings.Request> checked,
+      ResponseStream<EditProgress> responses) {
+    long index = 0;
     if (outcome instanceof EditOutcome.Committed committed) {
       sendGuardWarnings(committed, responses);
+      index = awaitAliases(committed, responses);
+      responses.send(
+          checked.isPresent() ? EditReplies.beforeWarnings(committed) : EditReplies.of(outcome));
+      if (checked.isPresent() && !committed.zones().isEmpty()) {
+        sendWarnings(commitWarnings(checked.get(), committed), responses);
+      }
+    } else {
+      responses.send(
+          outcome instanceof EditOutcome.Rejected(var refused)
+              ? EditReplies.of(ZoneNotFound.withSuggestion(context.locator(), refused))
+              : EditReplies.of(outcome));
     }
-    long index =
-        outcome instanceof EditOutcome.Committed committed ? awaitAliases(committed, responses) : 0;
-    responses.send(
-        outcome instanceof EditOutcome.Rejected(var refused)
-            ? EditReplies.of(ZoneNotFound.withSuggestion(context.locator(), refused))
-            : EditReplies.of(outcome));
     if (outcome instanceof EditOutcome.Committed && wait.level() == Wait.LIVE) {
       wait.start(group.waits(), index, context.timer(), responses);
     } else {
       responses.complete();
+    }
+  }
+
+  private List<TextProblem> commitWarnings(
+      CommitWarnings.Request request, EditOutcome.Committed committed) {
+    try {
+      // The zones may have changed again since an earlier attempt of the request.
+      return committed.repeated()
+          ? List.of()
+          : new CommitWarnings(context, group, lookups).of(request, committed);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return List.of();
     }
   }
 
@@ -217,11 +286,7 @@ public record EditHandler(
       EditOutcome.Committed committed, ResponseStream<EditProgress> responses) {
     try {
       return new AliasWarnings(context)
-          .await(
-              committed,
-              warning ->
-                  responses.send(
-                      EditReplies.of(ImportProgress.newBuilder().addWarnings(warning).build())));
+          .await(committed, warning -> sendWarnings(List.of(warning), responses));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return committed.index();

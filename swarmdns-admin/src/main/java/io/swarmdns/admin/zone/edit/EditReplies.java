@@ -8,6 +8,8 @@ import io.swarmdns.proto.Committed;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.ImportProgress;
 import io.swarmdns.proto.Refused;
+import io.swarmdns.proto.TextProblem;
+import java.util.List;
 import java.util.Optional;
 
 /// Builds the progress messages that edits, imports and undeletions send to the client.
@@ -23,6 +25,17 @@ public final class EditReplies {
       case EditOutcome.Unknown(String reason) ->
           EditProgress.newBuilder().setUnknown(reason).build();
     };
+  }
+
+  /// Like [#of(EditOutcome)], if the warnings of the change will follow.
+  static EditProgress beforeWarnings(EditOutcome.Committed committed) {
+    return EditProgress.newBuilder()
+        .setCommitted(of(committed).toBuilder().setReportsWarnings(true))
+        .build();
+  }
+
+  static EditProgress ofWarnings(List<TextProblem> warnings) {
+    return of(ImportProgress.newBuilder().addAllWarnings(warnings).build());
   }
 
   private static Committed of(EditOutcome.Committed committed) {

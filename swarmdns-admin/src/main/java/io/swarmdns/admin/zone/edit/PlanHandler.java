@@ -1,18 +1,19 @@
 package io.swarmdns.admin.zone.edit;
 
 import io.swarmdns.admin.guard.EffectPreview;
-import io.swarmdns.admin.guard.NameLookups;
+import io.swarmdns.admin.lookup.NameLookups;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.HistoryAccess;
 import io.swarmdns.admin.rpc.ZoneNotFound;
 import io.swarmdns.admin.zone.edit.EditPlan.ZonePlan;
-import io.swarmdns.authority.edit.ChangesetRefused;
-import io.swarmdns.authority.edit.GuardedAuthors;
 import io.swarmdns.authority.edit.ZoneTakeover;
+import io.swarmdns.authority.guard.GuardedAuthor;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.settings.SourcePlans;
+import io.swarmdns.authority.state.PlannedZone;
+import io.swarmdns.authority.state.PlannedZones;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.ImportBase;
 import io.swarmdns.authority.submit.ImportDigest;
@@ -22,7 +23,6 @@ import io.swarmdns.authority.submit.Refusals;
 import io.swarmdns.authority.submit.RrsigLookup;
 import io.swarmdns.authority.submit.ZoneSource;
 import io.swarmdns.peer.channel.ResponseStream;
-import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.ChangeEffects;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.EditRequest;
@@ -32,13 +32,13 @@ import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.proto.PlannedGuards;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.TextProblem;
-import io.swarmdns.proto.Wait;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.AutomaticPtrs;
 import io.swarmdns.zone.store.CommentPairing;
 import io.swarmdns.zone.store.InView;
+import io.swarmdns.zone.store.PrivacyMark;
 import io.swarmdns.zone.store.Proposal;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.SavedZone;
@@ -48,7 +48,6 @@ import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.RecordTypes;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +55,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /// Reports the changes that an edit or an import would make, without applying them. Blocks.
@@ -74,27 +74,51 @@ public record PlanHandler(
     var lastChanges =
         LastChanges.of(ChangesetExpansion.of(request, cluster.get()).getChangeset(), group.state());
     var changeset = lastChanges.changeset();
+    var author = EffectPreview.author(actor, changeset.getOverrideList());
     var plans = new ArrayList<ZonePlan>();
-    var effects = new HashMap<String, EffectPreview.Pending>();
-    var preview = effectPreview(actor, changeset, PlannedGuards.getDefaultInstance());
-    var refused =
-        HistoryAccess.ofCaller(cluster.get())
-            .rejection(group.state(), changeset)
-            .or(() ->
-                group
-                    .preview()
-                    .preview(
-                        changeset,
-                        actor.author(),
-                        actor.scope(),
-                        proposal ->
-                            proposal
-                                .resultsInViews()
-                                .forEach(result -> {
-                                  plans.add(plan(result.zone(), result.value(), proposal));
-                                  analyze(preview, proposal, result, effects);
-                                  observe(observer, proposal, result);
-                                })));
+    var planned = new AtomicReference<>(new PlannedZones(group.state()));
+    try {
+      var refused =
+          HistoryAccess.ofCaller(cluster.get())
+              .rejection(group.state(), changeset)
+              .or(() ->
+                  group
+                      .preview()
+                      .preview(
+                          changeset,
+                          actor.author(),
+                          actor.scope(),
+                          proposal -> {
+                            planned.set(PlannedZones.of(group.state(), proposal));
+                            for (var result : proposal.resultsInViews()) {
+                              plans.add(plan(result.zone(), result.value(), proposal));
+                              observe(observer, proposal, result);
+                            }
+                          }));
+      judge(actor, author, planned.get(), plans);
+      var plan = complete(changeset, refused, plans);
+      plan.zones().forEach(zone -> lastChanges.addTo(zone.summary()));
+      return plan;
+    } finally {
+      planned.get().close();
+    }
+  }
+
+  /// Adds the effects and the warnings. Calls other nodes, so the commit lock must not be held.
+  private void judge(Actor actor, GuardedAuthor author, PlannedZones zones, List<ZonePlan> plans)
+      throws InterruptedException {
+    var context = ofViews.context();
+    var warnings =
+        new ChangeWarnings(context, lookups, actor).of(zones, ChangeWarnings.Input.RECORDS);
+    var effects = new EffectPreview(context, lookups, actor, zones);
+    for (var plan : plans) {
+      var zone = zones.find(ZoneId.parse(plan.summary().getOrigin())).orElseThrow();
+      plan.summary().addAllWarnings(warnings.getOrDefault(zone.id(), List.of()));
+      plan.complete(effects.of(group.state(), zone, author, PlannedGuards.getDefaultInstance()));
+    }
+  }
+
+  private EditPlan complete(Changeset changeset, Optional<Refused> refused, List<ZonePlan> plans) {
     if (refused.isPresent()) {
       var locator = ofViews.context().locator();
       return new EditPlan(refused.map(it -> ZoneNotFound.withSuggestion(locator, it)), List.of());
@@ -108,16 +132,12 @@ public record PlanHandler(
       if (found.isEmpty()) {
         plans.add(emptyPlan(zone));
         plans.getLast().summary().addAllWarnings(ChangeWarnings.ofNoEffect(group.store(), edit));
+        plans.getLast().complete(ChangeEffects.getDefaultInstance());
       } else {
         new PrivateHistoryWarning(group.state(), cluster.get())
             .of(edit)
             .ifPresent(found.get().summary()::setWarning);
       }
-    }
-    for (var plan : plans) {
-      lastChanges.addTo(plan.summary());
-      plan.complete(
-          effects.getOrDefault(plan.summary().getOrigin(), EffectPreview.Pending.NONE).complete());
     }
     return new EditPlan(Optional.empty(), plans);
   }
@@ -135,47 +155,6 @@ public record PlanHandler(
                       Objects.requireNonNull(after),
                       edited.changes()));
     }
-  }
-
-  private EffectPreview effectPreview(Actor actor, Changeset changeset, PlannedGuards planned) {
-    var request = actor.submission(changeset, Wait.COMMITTED);
-    // A reader previews the run of an owner.
-    request.setByOwner(actor.level() != Level.EDITOR);
-    try {
-      return new EffectPreview(
-          ofViews.context(),
-          group.state(),
-          lookups,
-          actor,
-          GuardedAuthors.of(request.build()),
-          planned);
-    } catch (ChangesetRefused e) {
-      var reason = Refusals.text(e.refused());
-      throw e.refused().getKind() == Refused.Kind.NOT_ALLOWED
-          ? Arguments.denied(reason)
-          : Arguments.invalid(reason);
-    }
-  }
-
-  private void analyze(
-      EffectPreview preview,
-      Proposal proposal,
-      InView<ZoneResult> result,
-      Map<String, EffectPreview.Pending> byZone) {
-    group
-        .store()
-        .inspect(
-            proposal,
-            result.zone(),
-            (before, after) ->
-                byZone.put(
-                    result.zone().toString(),
-                    result.value() instanceof ZoneResult.Edited edited
-                        ? preview.ofEdit(
-                            Objects.requireNonNull(before),
-                            Objects.requireNonNull(after),
-                            edited.changes())
-                        : preview.ofWholeZone(before, after)));
   }
 
   private ZonePlan emptyPlan(ZoneId id) {
@@ -198,9 +177,6 @@ public record PlanHandler(
       case ZoneResult.Edited(var _, var _, var _, var all) -> {
         var changes = group.state().withoutDnssec(zone, all);
         var after = Objects.requireNonNull(proposal.version(zone));
-        summary
-            .addAllWarnings(ChangeWarnings.of(after, group.store(), changes))
-            .addAllWarnings(ofViews.ofChanges(after, changes));
         yield new ZonePlan(
             summary,
             PlanBuilder.of(
@@ -211,9 +187,7 @@ public record PlanHandler(
       }
       case ZoneResult.Replaced(var _, var _, var version) ->
           new ZonePlan(
-              summary
-                  .addAllWarnings(ChangeWarnings.ofApex(version, group.store().hasher()))
-                  .addAllWarnings(ofViews.ofProposed(version)),
+              summary.addAllWarnings(ofViews.ofProposed(version)),
               PlanBuilder.ofNewZone(version),
               aliasWarnings(version));
       case ZoneResult.Removed _ ->
@@ -264,15 +238,7 @@ public record PlanHandler(
                 .addAllWarnings(tracker.warnings())
                 .addAllWarnings(ofViews.ofProposed(loaded.version()))
                 .addAllWarnings(aliasWarnings(loaded.version()).get());
-        sendPlan(
-            base,
-            loaded,
-            effectPreview(
-                actor,
-                Changeset.newBuilder().addAllOverride(header.getOverrideList()).build(),
-                header.getPlannedGuards()),
-            summary,
-            responses);
+        sendPlan(actor, header, base, loaded, summary, responses);
       }
     }
   }
@@ -318,27 +284,66 @@ public record PlanHandler(
     return names;
   }
 
-  /// The leader adds the automatic PTR records to the imported zone, so their answers are not lost.
-  private ChangeEffects effectsOfImport(
-      EffectPreview effects, ZoneVersion current, ZoneVersion imported)
+  /// Adds the effects and the findings of an import, or else the difference from which a later call
+  /// computes them for the client's whole plan.
+  private void judgeImport(
+      Actor actor,
+      ImportHeader header,
+      ImportBase base,
+      ZoneVersion imported,
+      PlanSummary.Builder summary)
       throws InterruptedException {
-    if (AutomaticPtrs.sources(current).isEmpty()) {
-      return effects.ofWholeZone(current, imported).complete();
-    }
-    var hasher = group.store().hasher();
-    var completed =
-        AutomaticPtrs.carryOver(SavedZone.editedCopy(imported, List.of(), hasher), current, hasher);
-    try {
-      return effects.ofWholeZone(current, completed).complete();
+    var author = EffectPreview.author(actor, header.getOverrideList());
+    var context = ofViews.context();
+    var id = imported.id();
+    var after = asStored(header, base, imported);
+    try (var plan = new PlannedZones(group.state())) {
+      var kind = base.isNew() ? PlannedZone.Kind.CREATED : PlannedZone.Kind.CHANGED;
+      plan.addVersions(id, kind, base.version().orElse(null), after);
+      if (header.getInPlan() && cluster.get().featureLevel() >= FeatureLevel.WHOLE_PLANS) {
+        ZoneDifferences.encode(plan.find(id).orElseThrow(), group.number(), header)
+            .ifPresent(summary::setDifference);
+      }
+      if (!summary.hasDifference()) {
+        plan.addInheritance();
+        var warnings =
+            new ChangeWarnings(context, lookups, actor).of(plan, ChangeWarnings.Input.ZONE_FILE);
+        summary
+            .addAllWarnings(ChangeWarnings.withOverlays(plan, warnings, id))
+            .setEffects(
+                new EffectPreview(context, lookups, actor, plan)
+                    .of(
+                        group.state(),
+                        plan.find(id).orElseThrow(),
+                        author,
+                        header.getPlannedGuards()));
+      }
     } finally {
-      completed.release();
+      after.release();
     }
   }
 
+  /// Adds what the leader adds to an imported zone: the automatic PTR records, and the mark of a
+  /// new private zone. The caller must release the result.
+  private ZoneVersion asStored(ImportHeader header, ImportBase base, ZoneVersion imported) {
+    var hasher = group.store().hasher();
+    var current = base.version().filter(zone -> !AutomaticPtrs.sources(zone).isEmpty());
+    if (current.isPresent()) {
+      var copy = SavedZone.editedCopy(imported, List.of(), hasher);
+      return AutomaticPtrs.carryOver(copy, current.get(), hasher);
+    }
+    if (base.isNew() && (header.getPrivate() || header.getPlannedPrivate())) {
+      return PrivacyMark.marked(SavedZone.editedCopy(imported, List.of(), hasher), hasher);
+    }
+    imported.retain();
+    return imported;
+  }
+
   private void sendPlan(
+      Actor actor,
+      ImportHeader header,
       ImportBase base,
       LoadedZoneText loaded,
-      EffectPreview effects,
       PlanSummary.Builder summary,
       ResponseStream<PlanPiece> responses)
       throws InterruptedException {
@@ -352,10 +357,8 @@ public record PlanHandler(
         .setDeferredRrsets(base.deferredRRsets())
         .addAllSteering(steeringNames(version));
     if (base.isNew()) {
-      summary
-          .setZoneIsNew(true)
-          .setEffects(effects.ofNewZone(version).complete())
-          .setToSerial(loaded.serial());
+      summary.setZoneIsNew(true).setToSerial(loaded.serial());
+      judgeImport(actor, header, base, version, summary);
       PlanBuilder.ofNewZone(loaded.version()).send(summary, responses);
     } else if (isUnchanged(base, loaded)) {
       summary.setFromSerial(base.serial()).setToSerial(base.serial());
@@ -366,7 +369,7 @@ public record PlanHandler(
         responses.send(PlanBuilder.refusal(broken.get()));
       } else {
         summary.setFromSerial(base.serial()).setToSerial(loaded.serial());
-        summary.setEffects(effectsOfImport(effects, base.version().orElseThrow(), version));
+        judgeImport(actor, header, base, version, summary);
         if (cluster.get().featureLevel() >= FeatureLevel.MANAGED_SCOPES) {
           summary.setDigest(ImportDigest.of(base, version));
         }

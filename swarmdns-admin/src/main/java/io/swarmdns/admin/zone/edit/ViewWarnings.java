@@ -125,13 +125,6 @@ public record ViewWarnings(AdminContext context) {
     return problems(ofEdit(after, changes));
   }
 
-  /// Like [#ofChanges], for committed changes, which the zone's overlays have inherited.
-  public List<TextProblem> ofCommitted(ZoneVersion after, List<RRsetChange> changes) {
-    return problems(
-        Stream.concat(
-            ofEdit(after, changes), inOverlays(after.id(), overlay -> overlay.after(changes))));
-  }
-
   private Stream<Problem> ofEdit(ZoneVersion after, List<RRsetChange> changes) {
     boolean mayHaveChildren =
         after.id().isInDefaultView()

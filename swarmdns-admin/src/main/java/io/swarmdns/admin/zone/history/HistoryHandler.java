@@ -1,6 +1,9 @@
 package io.swarmdns.admin.zone.history;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.admin.lookup.NameLookups;
+import io.swarmdns.admin.rpc.Actor;
+import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.HistoryAccess;
 import io.swarmdns.admin.rpc.ZoneNotFound;
@@ -8,9 +11,10 @@ import io.swarmdns.admin.zone.edit.ChangeWarnings;
 import io.swarmdns.admin.zone.edit.CommentDiff;
 import io.swarmdns.admin.zone.edit.HistoryEntries;
 import io.swarmdns.admin.zone.edit.PlanBuilder;
-import io.swarmdns.admin.zone.edit.ViewWarnings;
 import io.swarmdns.authority.state.ChangeSources;
 import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.authority.state.PlannedZone;
+import io.swarmdns.authority.state.PlannedZones;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.authority.submit.RrsigLookup;
 import io.swarmdns.authority.submit.ZoneLocator;
@@ -35,12 +39,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Returns the change history of a zone, and the differences between two of its serials.
 public record HistoryHandler(
-    ZoneStore store, GroupState state, ZoneLocator locator, ViewWarnings ofViews) {
+    ZoneStore store,
+    GroupState state,
+    ZoneLocator locator,
+    AdminContext context,
+    NameLookups lookups) {
   private static final int PAGE_DEFAULT = 100;
   private static final int PAGE_MAX = 1_000;
 
@@ -129,7 +136,7 @@ public record HistoryHandler(
   }
 
   /// Sends the differences between two serials. Either serial may be the older one.
-  public void diff(DiffRequest request, ResponseStream<PlanPiece> responses)
+  public void diff(Actor actor, DiffRequest request, ResponseStream<PlanPiece> responses)
       throws InterruptedException {
     var zone = Arguments.zone(request.getOrigin());
     if (request.getPreferBase() && state.isOverlay(zone)) {
@@ -148,7 +155,8 @@ public record HistoryHandler(
                 .setOrigin(zone.toString())
                 .setFromSerial(from)
                 .setToSerial(to)
-                .addAllWarnings(warnings(zone, to, changes)),
+                .addAllWarnings(
+                    request.getWithoutWarnings() ? List.of() : warnings(actor, zone, to, changes)),
             responses);
         responses.complete();
       }
@@ -174,15 +182,18 @@ public record HistoryHandler(
     }
   }
 
-  /// Returns warnings about the changed records, but only if the zone is still at the given serial.
-  private List<TextProblem> warnings(ZoneId zone, int serial, List<RRsetChange> changes) {
-    try (var held = store.lease(zone).orElse(null)) {
-      return held != null && held.get().serial() == serial
-          ? Stream.concat(
-                  ChangeWarnings.of(held.get(), store, changes).stream(),
-                  ofViews.ofCommitted(held.get(), changes).stream())
-              .toList()
-          : List.of();
+  /// Returns the warnings about the changes, but only if the zone is still at the given serial.
+  private List<TextProblem> warnings(
+      Actor actor, ZoneId zone, int serial, List<RRsetChange> changes) {
+    try (var held = store.lease(zone).orElse(null);
+        var plan = new PlannedZones(state)) {
+      if (held == null || held.get().serial() != serial) {
+        return List.of();
+      }
+      plan.addCommitted(PlannedZone.Kind.CHANGED, held.get(), changes);
+      return new ChangeWarnings(context, lookups, actor)
+          .of(plan, ChangeWarnings.Input.RECORDS)
+          .getOrDefault(zone, List.of());
     }
   }
 

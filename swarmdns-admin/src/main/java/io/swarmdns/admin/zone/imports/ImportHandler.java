@@ -28,6 +28,7 @@ import io.swarmdns.proto.ImportProgress;
 import io.swarmdns.proto.ImportRequest;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.Refused;
+import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.Optional;
@@ -98,6 +99,20 @@ public final class ImportHandler {
           @Override
           public void run(ImportHeader header, ZoneId zone, ImportFile text, ImportTracker tracker)
               throws Exception {
+            // The checks compare with this version if the import replaces the whole zone.
+            var store = handlers.group().store();
+            try (var old = header.getReportWarnings() ? store.lease(zone).orElse(null) : null) {
+              var outcome = commit(header, zone, text, tracker);
+              handlers
+                  .edits()
+                  .sendOutcome(
+                      outcome, header, Optional.ofNullable(old).map(Lease::get), responses);
+            }
+          }
+
+          private EditOutcome commit(
+              ImportHeader header, ZoneId zone, ImportFile text, ImportTracker tracker)
+              throws Exception {
             var job =
                 new ZoneImport.Job(
                     changeset -> actor.submission(changeset, header.getWait()),
@@ -123,7 +138,7 @@ public final class ImportHandler {
               // parsing.
               progress(tracker.message());
             }
-            handlers.edits().sendOutcome(outcome, header, responses);
+            return outcome;
           }
 
           @Override

@@ -1,10 +1,11 @@
-package io.swarmdns.admin.guard;
+package io.swarmdns.admin.lookup;
 
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.authority.guard.Dependencies;
 import io.swarmdns.authority.guard.RecordTarget;
 import io.swarmdns.proto.NameLookup;
 import io.swarmdns.proto.NameLookupReply;
+import io.swarmdns.proto.NameReference;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -26,12 +27,18 @@ final class ReferenceSearch {
   /// Keeps the reply well below the size limit of a message.
   private static final int TOTAL_MAX = 10_000;
 
+  private static final int RDATA_BYTES_MAX = 1 << 20;
+
   private final Set<DomainName> names;
   private final Set<DomainName> trees;
   private final NameLookupReply.Builder reply;
+  private final boolean isForCheck;
+
+  private long rdataBytes;
 
   ReferenceSearch(NameLookup request, NameLookupReply.Builder reply) {
     this.reply = reply;
+    isForCheck = request.getForCheck();
     names = request.getReferencedList().stream().map(Arguments::origin).collect(Collectors.toSet());
     trees =
         request.getReferencedTreesList().stream()
@@ -53,9 +60,9 @@ final class ReferenceSearch {
         });
     index.tooLarge(isSelected).ifPresent(zones::add);
     // The index omits the targets inside each zone.
-    owner
-        .origin()
-        .upwards()
+    (isForCheck ? Stream.concat(names.stream(), trees.stream()) : Stream.of(owner.origin()))
+        .flatMap(DomainName::upwards)
+        .distinct()
         .flatMap(origin ->
             Stream.concat(
                 Stream.of(ZoneId.of(origin)), views.stream().map(view -> new ZoneId(origin, view))))
@@ -67,14 +74,20 @@ final class ReferenceSearch {
         if (zone != null && zone.get().recordCount() > ReferenceIndex.RECORDS_MAX) {
           reply.setIncomplete(true);
         } else if (zone != null) {
-          // A change can remove any of the references in its own zone, so all of them are needed.
-          search(index, zone.get(), id.origin().equals(owner.origin()) ? TOTAL_MAX : EACH_MAX);
+          search(index, zone.get(), owner);
         }
       }
     }
   }
 
-  private void search(ReferenceIndex index, ZoneVersion zone, int limit) {
+  /// A change can remove any of the references in its own zone, so all of them are needed.
+  private int limit(ZoneId zone, ZoneId owner, DomainName target) {
+    boolean isOwn =
+        isForCheck ? target.isAtOrBelow(zone.origin()) : zone.origin().equals(owner.origin());
+    return isOwn ? TOTAL_MAX : EACH_MAX;
+  }
+
+  private void search(ReferenceIndex index, ZoneVersion zone, ZoneId owner) {
     var records = new Dependencies(zone, index.store.hasher());
     var counts = new HashMap<DomainName, Integer>();
     Consumer<RecordTarget> visitor =
@@ -84,27 +97,33 @@ final class ReferenceSearch {
               names.contains(target)
                   || (!trees.isEmpty() && target.upwards().anyMatch(trees::contains));
           if (isWanted && !records.isOccluded(record.owner())) {
-            add(zone.id(), record, counts.merge(target, 1, Integer::sum), limit);
+            int count = counts.merge(target, 1, Integer::sum);
+            add(zone.id(), record, count, limit(zone.id(), owner, target));
           }
         };
     index
-        .owners(zone.id(), names, trees, limit + 1)
+        .owners(zone.id(), names, trees, name -> limit(zone.id(), owner, name) + 1)
         .ifPresentOrElse(
-            owners -> owners.forEach(owner -> records.at(owner).forEach(visitor)),
+            owners -> owners.forEach(name -> records.at(name).forEach(visitor)),
             () -> records.forEach(visitor));
   }
 
+  static NameReference.Builder reference(ZoneId zone, RecordTarget record) {
+    return NameReference.newBuilder()
+        .setZone(zone.toString())
+        .setOwner(record.owner().toString())
+        .setType(RecordTypes.name(record.type()))
+        .setTarget(record.target().toString())
+        .addAllTargetTypes(record.spfTypes());
+  }
+
   private void add(ZoneId zone, RecordTarget record, int count, int limit) {
-    if (reply.getReferencesCount() >= TOTAL_MAX) {
+    rdataBytes += isForCheck && count <= limit ? record.rdata().size() : 0;
+    if (reply.getReferencesCount() >= TOTAL_MAX || rdataBytes > RDATA_BYTES_MAX) {
       reply.setIncomplete(true);
     } else if (count <= limit) {
-      reply
-          .addReferencesBuilder()
-          .setZone(zone.toString())
-          .setOwner(record.owner().toString())
-          .setType(RecordTypes.name(record.type()))
-          .setTarget(record.target().toString())
-          .addAllTargetTypes(record.spfTypes());
+      var reference = reference(zone, record);
+      reply.addReferences(isForCheck ? reference.setRdata(record.rdata()) : reference);
     } else if (count == limit + 1) {
       reply.addTruncated(record.target().toString());
     }

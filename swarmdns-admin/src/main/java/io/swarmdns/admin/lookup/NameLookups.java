@@ -1,5 +1,6 @@
-package io.swarmdns.admin.guard;
+package io.swarmdns.admin.lookup;
 
+import io.grpc.Deadline;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
@@ -31,23 +32,41 @@ public final class NameLookups {
 
   /// Returns empty if no node of the group can reply.
   public Optional<NameLookupReply> inAnyGroup(Actor actor, NameLookup request) {
+    return inAnyGroup(actor, request, Optional.empty());
+  }
+
+  private Optional<NameLookupReply> inAnyGroup(
+      Actor actor, NameLookup request, Optional<Deadline> deadline) {
     int group = request.getGroup();
     try {
       return Optional.of(
-          group == 0 || context.nodes().servesGroup(context.node(), group)
+          isLocal(group)
               ? local(actor, request)
-              : context.remoteGroups().call(group, admin -> admin.lookUpNames(request)));
+              : context
+                  .remoteGroups()
+                  .call(
+                      group,
+                      admin ->
+                          deadline.map(admin::withDeadline).orElse(admin).lookUpNames(request)));
     } catch (StatusRuntimeException _) {
       return Optional.empty();
     }
   }
 
+  boolean isLocal(int group) {
+    return group == 0 || context.nodes().servesGroup(context.node(), group);
+  }
+
   /// Like [#inAnyGroup], but also searches the zones that are hidden from the current caller, to
   /// whom the reply must not be passed on.
   public Optional<NameLookupReply> inAllZones(NameLookup request) {
+    return inAllZones(request, Optional.empty());
+  }
+
+  Optional<NameLookupReply> inAllZones(NameLookup request, Optional<Deadline> deadline) {
     var outer = OwnAuthority.CONTEXT.attach();
     try {
-      return inAnyGroup(OwnAuthority.ACTOR, request);
+      return inAnyGroup(OwnAuthority.ACTOR, request, deadline);
     } finally {
       OwnAuthority.CONTEXT.detach(outer);
     }
@@ -95,13 +114,15 @@ public final class NameLookups {
               id,
               context.served().views().names(),
               zone ->
-                  actor.scope().allows(zone) && visibility.test(zone) && seesAnswersOf(zone, id));
+                  actor.scope().allows(zone)
+                      && visibility.test(zone)
+                      && (request.getForCheck() || seesAnswersOf(zone, id)));
     }
     return reply.build();
   }
 
   /// Whether some view serves both zones.
-  private boolean seesAnswersOf(ZoneId zone, ZoneId changed) {
+  boolean seesAnswersOf(ZoneId zone, ZoneId changed) {
     var locator = context.locator();
     var served = locator.served(zone.withOrigin(changed.origin()));
     return served.equals(changed)

@@ -1,4 +1,4 @@
-package io.swarmdns.admin.guard;
+package io.swarmdns.admin.lookup;
 
 import io.grpc.Context;
 import io.grpc.StatusRuntimeException;
@@ -11,13 +11,13 @@ import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.TextSource;
 import java.util.Optional;
 
-/// Copies a zone from a placement group that this node lacks, so that the guards can compare a new
-/// child zone with its parent. Blocks.
-record RemoteZoneReader(AdminContext context) {
+/// Copies a zone from a placement group that this node lacks, so that a change can be judged
+/// together with that zone. Blocks.
+public record RemoteZoneReader(AdminContext context) {
   private static final int CHARACTERS_MAX = 16 << 20;
 
   /// Returns empty if the zone is unavailable or too large. The caller must release the version.
-  Optional<ZoneVersion> read(ZoneId zone) {
+  public Optional<ZoneVersion> read(ZoneId zone) {
     int group = context.locator().groupOf(zone).orElse(0);
     try (var call = Context.current().withCancellation()) {
       var outer = call.attach();

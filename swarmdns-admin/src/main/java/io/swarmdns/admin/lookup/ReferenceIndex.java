@@ -1,4 +1,4 @@
-package io.swarmdns.admin.guard;
+package io.swarmdns.admin.lookup;
 
 import io.swarmdns.authority.guard.Dependencies;
 import io.swarmdns.authority.state.GroupContents;
@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -85,11 +86,12 @@ final class ReferenceIndex {
   /// Returns the names in a large zone that refer to one of the names, or to a name in the trees.
   /// Returns empty for a small zone, which the caller reads completely.
   synchronized Optional<List<DomainName>> owners(
-      ZoneId zone, Set<DomainName> names, Set<DomainName> trees, int limit) {
+      ZoneId zone, Set<DomainName> names, Set<DomainName> trees, ToIntFunction<DomainName> limit) {
     return Optional.ofNullable(currentTables().large().get(zone))
         .map(references ->
             Stream.concat(
-                    names.stream().flatMap(name -> references.owners(name).limit(limit)),
+                    names.stream()
+                        .flatMap(name -> references.owners(name).limit(limit.applyAsInt(name))),
                     trees.stream().flatMap(references::ownersInTree))
                 .distinct()
                 .toList());

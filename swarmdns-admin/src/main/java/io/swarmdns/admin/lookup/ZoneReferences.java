@@ -1,4 +1,4 @@
-package io.swarmdns.admin.guard;
+package io.swarmdns.admin.lookup;
 
 import io.swarmdns.authority.guard.Dependencies;
 import io.swarmdns.authority.guard.RecordTarget;

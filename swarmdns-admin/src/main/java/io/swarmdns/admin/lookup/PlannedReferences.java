@@ -1,0 +1,125 @@
+package io.swarmdns.admin.lookup;
+
+import io.swarmdns.authority.guard.Dependencies;
+import io.swarmdns.authority.guard.RecordTarget;
+import io.swarmdns.authority.state.PlannedZone;
+import io.swarmdns.authority.state.PlannedZone.Side;
+import io.swarmdns.authority.state.PlannedZones;
+import io.swarmdns.proto.NameLookup;
+import io.swarmdns.proto.NameLookupReply;
+import io.swarmdns.proto.NameReference;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.SourceRecord;
+import io.swarmdns.zone.text.RecordTypes;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// The references as they are after a request: the stored ones, without those that the request
+/// removes, and with those that it adds to existing zones. Not thread-safe.
+public final class PlannedReferences {
+  private final StoredNames stored;
+  private final PlannedZones plan;
+  private final Set<NameReference> removed = new HashSet<>();
+  private final NavigableMap<DomainName, List<NameReference>> addedByTarget = new TreeMap<>();
+
+  public PlannedReferences(StoredNames stored, PlannedZones plan) {
+    this.stored = stored;
+    this.plan = plan;
+    for (var zone : plan.allZones()) {
+      // The records of a new zone have no use yet.
+      if (zone.kind() != PlannedZone.Kind.CREATED) {
+        zone.changes().forEach(change -> add(zone, change));
+      }
+    }
+  }
+
+  private void add(PlannedZone zone, RRsetChange change) {
+    var before = references(zone, change, Side.BEFORE);
+    var after = references(zone, change, Side.AFTER);
+    before.stream().filter(each -> !after.contains(each)).map(this::key).forEach(removed::add);
+    for (var reference : after) {
+      if (!before.contains(reference)) {
+        addedByTarget
+            .computeIfAbsent(DomainName.parse(reference.getTarget()), _ -> new ArrayList<>())
+            .add(reference);
+      }
+    }
+  }
+
+  private Set<NameReference> references(PlannedZone zone, RRsetChange change, Side side) {
+    var data = side == Side.BEFORE ? change.before() : change.after();
+    var records = new ArrayList<>(Dependencies.of(change, data));
+    if (data != null && RrType.isPseudo(change.type()) && plan.isJudgedHere(zone.id())) {
+      zone.version(side)
+          .ifPresent(version ->
+              SourceRecord.at(version, change.owner())
+                  .ifPresent(source -> records.addAll(RecordTarget.ofSource(version, source))));
+    }
+    var references = new HashSet<NameReference>();
+    records.forEach(record -> references.add(ReferenceSearch.reference(zone.id(), record).build()));
+    return references;
+  }
+
+  /// A source record and the CNAME record that is derived from it are the same reference.
+  private NameReference key(NameReference reference) {
+    boolean isSource = RrType.isPseudo(RecordTypes.parse(reference.getType()).orElseThrow());
+    return reference.toBuilder()
+        .setType(isSource ? "CNAME" : reference.getType())
+        .clearRdata()
+        .build();
+  }
+
+  /// Also matches the copies in the overlays that follow their base zones later.
+  public boolean isRemoved(NameReference reference) {
+    var zone = ZoneId.parse(reference.getZone());
+    var changed = plan.find(zone).isPresent() ? zone : ZoneId.of(zone.origin());
+    return removed.contains(key(reference.toBuilder().setZone(changed.toString()).build()))
+        && !isAdded(reference);
+  }
+
+  /// One alias can replace another one with the same target.
+  private boolean isAdded(NameReference reference) {
+    return addedByTarget
+        .getOrDefault(DomainName.parse(reference.getTarget()), List.of())
+        .contains(reference);
+  }
+
+  /// Like [StoredNames#search]. The added references appear in the reply of group 0.
+  public Optional<NameLookupReply> search(NameLookup request) {
+    return stored.search(request).map(found -> withChanges(request, found));
+  }
+
+  private NameLookupReply withChanges(NameLookup request, NameLookupReply found) {
+    var references = new ArrayList<>(found.getReferencesList());
+    references.removeIf(this::isRemoved);
+    if (request.getGroup() == 0 && !request.getForCheck()) {
+      var zone = ZoneId.parse(request.getOrigin());
+      added(request).stream()
+          .filter(each -> stored.seesAnswersOf(ZoneId.parse(each.getZone()), zone))
+          .forEach(references::add);
+    }
+    return found.toBuilder().clearReferences().addAllReferences(references).build();
+  }
+
+  private List<NameReference> added(NameLookup request) {
+    var found = new ArrayList<NameReference>();
+    for (var name : request.getReferencedList()) {
+      found.addAll(addedByTarget.getOrDefault(DomainName.parse(name), List.of()));
+    }
+    for (var tree : request.getReferencedTreesList()) {
+      var top = DomainName.parse(tree);
+      addedByTarget.tailMap(top, true).entrySet().stream()
+          .takeWhile(each -> each.getKey().isAtOrBelow(top))
+          .forEach(each -> found.addAll(each.getValue()));
+    }
+    return found;
+  }
+}

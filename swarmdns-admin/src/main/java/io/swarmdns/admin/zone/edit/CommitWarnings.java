@@ -1,0 +1,109 @@
+package io.swarmdns.admin.zone.edit;
+
+import io.grpc.Deadline;
+import io.grpc.StatusRuntimeException;
+import io.swarmdns.admin.lookup.NameLookups;
+import io.swarmdns.admin.rpc.Actor;
+import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.admin.rpc.Diagnostics;
+import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.state.PlannedZone.Kind;
+import io.swarmdns.authority.state.PlannedZones;
+import io.swarmdns.authority.state.ZoneHistory;
+import io.swarmdns.authority.state.ZoneMessages;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.proto.TextProblem;
+import io.swarmdns.proto.ZoneSerial;
+import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/// Finds the [ChangeWarnings] of a request after its commit, so that the checks delay no other
+/// change. The old versions are the current ones without the committed changes. Blocks.
+record CommitWarnings(AdminContext context, GroupContext group, NameLookups lookups) {
+  /// The time to wait for this node's copy of the zones, and for the other placement groups.
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+  private static final long POLL_MILLIS = 1;
+
+  /// The request whose warnings are wanted.
+  ///
+  /// @param named the zones that the request names
+  /// @param replaced the version of the only zone before an import, which the history does not keep
+  ///   if the import replaces the whole zone
+  record Request(Set<ZoneId> named, ChangeWarnings.Input input, Optional<ZoneVersion> replaced) {}
+
+  List<TextProblem> of(Request request, EditOutcome.Committed committed)
+      throws InterruptedException {
+    var deadline = Deadline.after(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    while (group.log().status().appliedIndex() < committed.index()) {
+      if (deadline.isExpired()) {
+        return List.of(notChecked("this node has not applied it yet"));
+      }
+      Thread.sleep(POLL_MILLIS);
+    }
+    var warnings = new ArrayList<TextProblem>();
+    try (var plan = new PlannedZones(group.state())) {
+      for (var zone : committed.zones()) {
+        var id = ZoneId.parse(zone.getOrigin());
+        boolean isKnown = zone.getRemoved() ? addDeleted(plan, id) : add(plan, request, id, zone);
+        if (!isKnown && request.named().contains(id)) {
+          warnings.add(notChecked("the earlier version of zone " + id + " is not kept"));
+        }
+      }
+      new ChangeWarnings(context, lookups, Actor.ofCaller(context), Optional.of(deadline))
+          .of(plan, request.input())
+          .values()
+          .forEach(warnings::addAll);
+    } catch (StatusRuntimeException e) {
+      warnings.add(notChecked(String.valueOf(e.getStatus().getDescription())));
+    }
+    return warnings;
+  }
+
+  private boolean addDeleted(PlannedZones plan, ZoneId id) {
+    try (var deleted = group.state().leaseDeleted(id).orElse(null)) {
+      if (deleted != null) {
+        plan.addVersions(id, Kind.DELETED, deleted.get(), null);
+      }
+      return deleted != null;
+    }
+  }
+
+  /// Returns false if the old version is unknown.
+  private boolean add(PlannedZones plan, Request request, ZoneId id, ZoneSerial result) {
+    var step =
+        group.state().history(id).orElse(List.of()).stream()
+            .filter(each -> each.getAfter().getSerial() == result.getSerial())
+            .filter(each -> !ZoneHistory.keepsRecords(each))
+            .findFirst()
+            .orElse(null);
+    try (var current = group.store().lease(id).orElse(null)) {
+      if (step == null || current == null) {
+        return false;
+      }
+      var kind = request.named().contains(id) ? Kind.CHANGED : Kind.INHERITED;
+      if (!step.hasBefore()) {
+        plan.addVersions(id, Kind.CREATED, null, current.get());
+      } else if (step.hasChanges()) {
+        plan.addCommitted(
+            kind, current.get(), ZoneMessages.changes(step.getChanges().getChangesList()));
+      } else if (kind == Kind.CHANGED && request.replaced().isPresent()) {
+        plan.addVersions(id, kind, request.replaced().get(), current.get());
+      } else {
+        return false;
+      }
+      return true;
+    }
+  }
+
+  private static TextProblem notChecked(String reason) {
+    return Diagnostics.remark(
+        "not-checked", "the change is committed, but was not checked for mistakes: " + reason);
+  }
+}

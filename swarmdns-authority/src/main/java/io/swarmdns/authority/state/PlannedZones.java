@@ -1,0 +1,217 @@
+package io.swarmdns.authority.state;
+
+import io.swarmdns.authority.state.PlannedZone.Kind;
+import io.swarmdns.authority.state.PlannedZone.Side;
+import io.swarmdns.authority.state.PlannedZone.Versions;
+import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.OverlayBuilder;
+import io.swarmdns.zone.store.Proposal;
+import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.ZoneBranch;
+import io.swarmdns.zone.store.ZoneResult;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// All zones that one request changes, so that checks and guards judge the request as a whole. The
+/// versions are independent of any proposal, and need no lock. Not thread-safe.
+public final class PlannedZones implements AutoCloseable {
+  private final GroupContents state;
+  private final Map<ZoneId, PlannedZone> all = new LinkedHashMap<>();
+
+  /// The zones of the request that another node judges.
+  private final Set<ZoneId> foreign = new HashSet<>();
+
+  private final List<ZoneVersion> held = new ArrayList<>();
+
+  public PlannedZones(GroupContents state) {
+    this.state = state;
+  }
+
+  /// Call this while the proposal is the newest one. An edit is later applied to the published
+  /// version of its zone, because the memory of a proposed version can be freed at any time.
+  public static PlannedZones of(GroupContents state, Proposal proposal) {
+    var plan = new PlannedZones(state);
+    var derived = proposal.derivedZones();
+    for (var result : proposal.resultsInViews()) {
+      var id = result.zone();
+      switch (result.value()) {
+        case ZoneResult.Edited edited ->
+            plan.addEdit(
+                id, derived.contains(id) ? Kind.INHERITED : Kind.CHANGED, edited.changes());
+        case ZoneResult.Replaced replaced -> {
+          var kind = replaced.predecessor() == null ? Kind.CREATED : Kind.CHANGED;
+          state.store.inspect(proposal, id, (_, after) -> plan.addWhole(id, kind, after));
+        }
+        case ZoneResult.Removed _ -> plan.addWhole(id, Kind.DELETED, null);
+      }
+    }
+    return plan;
+  }
+
+  /// Adds an edit of a zone that this node holds, or the records of a new zone.
+  public void addEdit(ZoneId id, Kind kind, List<RRsetChange> changes) {
+    if (kind == Kind.CREATED) {
+      add(
+          id,
+          kind,
+          Optional.of(changes),
+          () -> new Versions(null, own(ZoneBranch.ofNewZone(id, changes, state.hasher()))));
+    } else {
+      add(id, kind, Optional.of(changes), () -> edited(stored(id), changes));
+    }
+  }
+
+  /// Adds an edit that another node judges.
+  ///
+  /// @param copier returns the stored zone with one reference, and is called only if necessary
+  public void addForeignEdit(
+      ZoneId id, Kind kind, List<RRsetChange> changes, Supplier<Optional<ZoneVersion>> copier) {
+    foreign.add(id);
+    if (kind == Kind.CREATED) {
+      addEdit(id, kind, changes);
+    } else {
+      add(id, kind, Optional.of(changes), () -> edited(copier.get().map(this::own), changes));
+    }
+  }
+
+  private Versions edited(Optional<ZoneVersion> base, List<RRsetChange> changes) {
+    return base.map(before -> new Versions(before, branch(before, changes)))
+        .orElse(Versions.UNAVAILABLE);
+  }
+
+  /// Adds a zone whose stored content is replaced.
+  ///
+  /// @param after null for a deleted zone
+  private void addWhole(ZoneId id, Kind kind, @Nullable ZoneVersion after) {
+    var next = after == null ? null : retain(after);
+    add(
+        id,
+        kind,
+        Optional.empty(),
+        () -> new Versions(kind == Kind.CREATED ? null : stored(id).orElse(null), next));
+  }
+
+  /// Adds a zone with both of its versions. The caller keeps its references.
+  public void addVersions(
+      ZoneId id, Kind kind, @Nullable ZoneVersion before, @Nullable ZoneVersion after) {
+    var versions =
+        new Versions(before == null ? null : retain(before), after == null ? null : retain(after));
+    add(id, kind, Optional.empty(), () -> versions);
+  }
+
+  /// Adds a committed edit. The old version is the current one without that edit.
+  public void addCommitted(Kind kind, ZoneVersion current, List<RRsetChange> changes) {
+    var after = retain(current);
+    var inverse = changes.stream().map(RRsetChange::inverted).toList();
+    add(after.id(), kind, Optional.of(changes), () -> new Versions(branch(after, inverse), after));
+  }
+
+  /// Lets the overlays follow their planned base zones, as a proposal would. Reads the whole zones.
+  public void addInheritance() {
+    for (var base : zones()) {
+      if (base.id().isInDefaultView() && base.exists(Side.AFTER)) {
+        for (var view : state.clusterSettings().views()) {
+          inherit(base, new ZoneId(base.id().origin(), view.getName()));
+        }
+      }
+    }
+  }
+
+  private void inherit(PlannedZone base, ZoneId id) {
+    var planned = find(id);
+    var own = planned.isPresent() ? planned.get().version(Side.AFTER) : stored(id);
+    if (own.filter(ZoneVersion::isOverlay).isEmpty() || base.version(Side.AFTER).isEmpty()) {
+      return;
+    }
+    var before = planned.isPresent() ? planned.get().version(Side.BEFORE) : own;
+    var builder =
+        new OverlayBuilder(base.version(Side.AFTER).orElseThrow(), own.get(), state.hasher());
+    add(
+        id,
+        planned.map(PlannedZone::kind).orElse(Kind.INHERITED),
+        planned.flatMap(PlannedZone::edit),
+        () -> new Versions(before.orElse(null), own(builder.build(own.get().serial()))));
+  }
+
+  private void add(
+      ZoneId id, Kind kind, Optional<List<RRsetChange>> edit, Supplier<Versions> loader) {
+    all.put(id, new PlannedZone(id, kind, edit, loader, state.hasher()));
+  }
+
+  private Optional<ZoneVersion> stored(ZoneId id) {
+    try (var zone = state.leaseInAnyGroup(id).orElse(null)) {
+      return zone == null ? Optional.empty() : Optional.of(retain(zone.get()));
+    }
+  }
+
+  private ZoneVersion branch(ZoneVersion base, List<RRsetChange> changes) {
+    return own(ZoneBranch.of(base, changes, state.hasher()));
+  }
+
+  private ZoneVersion retain(ZoneVersion version) {
+    version.retain();
+    return own(version);
+  }
+
+  private ZoneVersion own(ZoneVersion version) {
+    held.add(version);
+    return version;
+  }
+
+  /// Returns the zones that this node judges.
+  public List<PlannedZone> zones() {
+    return all.values().stream().filter(zone -> !foreign.contains(zone.id())).toList();
+  }
+
+  /// Like [#zones], but includes the zones that another node judges.
+  public Collection<PlannedZone> allZones() {
+    return Collections.unmodifiableCollection(all.values());
+  }
+
+  /// Returns the overlays that change only because they follow the given zone.
+  public List<ZoneId> overlaysFollowing(ZoneId base) {
+    return state.clusterSettings().views().stream()
+        .filter(_ -> base.isInDefaultView())
+        .map(view -> new ZoneId(base.origin(), view.getName()))
+        .filter(id -> find(id).filter(zone -> zone.kind() == Kind.INHERITED).isPresent())
+        .toList();
+  }
+
+  public Optional<PlannedZone> find(ZoneId id) {
+    return Optional.ofNullable(all.get(id));
+  }
+
+  public boolean isJudgedHere(ZoneId id) {
+    return all.containsKey(id) && !foreign.contains(id);
+  }
+
+  /// Whether any zone of the cluster exists before or after the request.
+  public boolean exists(ZoneId id, Side side) {
+    var planned = all.get(id);
+    return planned == null ? state.existsInAnyGroup(id) : planned.exists(side);
+  }
+
+  /// The settings do not know the privacy of a new zone yet.
+  public boolean isPrivate(ZoneId id) {
+    var planned = all.get(id);
+    return planned != null && planned.kind() == Kind.CREATED
+        ? planned.version(Side.AFTER).filter(ZoneVersion::isPrivate).isPresent()
+        : state.clusterSettings().isPrivate(id);
+  }
+
+  @Override
+  public void close() {
+    held.reversed().forEach(ZoneVersion::release);
+    held.clear();
+  }
+}
