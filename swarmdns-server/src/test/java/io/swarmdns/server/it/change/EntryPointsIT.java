@@ -277,6 +277,9 @@ class EntryPointsIT {
     challenge("delete");
     cli.run("zone history acme.test", ChangeSources.CHALLENGE_AUTHOR);
     cli.run("zone undo acme.test --dry-run", "192.0.2.66");
+    Operator.assertHas(api.expect(200, "POST zones/acme.test./undo?dry_run"), "reverted");
+    api.expect(412, "POST zones/acme.test./undo?change_id=AAAA");
+    api.expect(422, "POST zones/acme.test./undo?change_id=-");
     cli.expect(3, "zone undo acme.test 4 --yes", "ACME");
     cli.run("zone rollback acme.test --yes --wait live");
     assertFalse(Operator.assertHas(records("acme.test."), "192.0.2.1").contains("digest"));
