@@ -18,6 +18,7 @@ import io.swarmdns.proto.ZoneEdit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -51,6 +52,12 @@ final class Step {
 
   /// The preview of the step's last change.
   Optional<Prediction> prediction = Optional.empty();
+
+  /// The whole preview of the step's last edit or import.
+  List<PlanPiece> preview = List.of();
+
+  /// All replies to the step's last edit or import, including its warnings.
+  List<EditProgress> replies = List.of();
 
   private final StringBuilder trace;
   private List<String> candidates;
@@ -173,17 +180,47 @@ final class Step {
   }
 
   private EditProgress send(String id, String edit) {
-    var request = EditRequest.newBuilder();
+    var request = EditRequest.newBuilder().setReportWarnings(true);
     request
         .getChangesetBuilder()
         .setRequestId(at.requestId())
         .addZones(parse(ZoneEdit.class, edit).toBuilder().setOrigin(id));
+    preview = List.of();
     if (edit.startsWith("operations") || edit.startsWith("roll_back") || edit.startsWith("undo")) {
-      predict(id, List.of(at.admin().planEdit(request.build()).next()));
+      preview = all(at.admin().planEdit(request.build()));
+      predict(id, preview);
     }
-    var replies = new ArrayList<EditProgress>();
-    at.admin().edit(request.build()).forEachRemaining(replies::add);
-    return replies.getLast();
+    replies = all(at.admin().edit(request.build()));
+    return outcome();
+  }
+
+  /// Previews an import, and sends it with a new request ID.
+  EditProgress sendImport(ImportHeader.Builder header, String text) throws Exception {
+    previewImport(header, text);
+    return commitImport(header, text);
+  }
+
+  void previewImport(ImportHeader.Builder header, String text) throws Exception {
+    preview = at.plan(header, text);
+  }
+
+  EditProgress commitImport(ImportHeader.Builder header, String text) throws Exception {
+    replies = at.importText(header.setRequestId(at.requestId()).setReportWarnings(true), text);
+    return outcome();
+  }
+
+  /// The warnings follow the outcome.
+  private EditProgress outcome() {
+    return replies.reversed().stream()
+        .filter(reply -> !reply.hasImporting())
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static <T> List<T> all(Iterator<T> messages) {
+    var all = new ArrayList<T>();
+    messages.forEachRemaining(all::add);
+    return all;
   }
 
   void predict(String id, List<PlanPiece> plan) {
@@ -197,9 +234,7 @@ final class Step {
 
   /// Imports a zone file into the zone that the header names.
   void importText(ImportHeader.Builder header, String text) throws Exception {
-    submit(
-        header.getOrigin(),
-        () -> at.importText(header.setRequestId(at.requestId()), text).getLast());
+    submit(header.getOrigin(), () -> sendImport(header, text));
   }
 
   /// Sends an UPDATE of the zone to a node.

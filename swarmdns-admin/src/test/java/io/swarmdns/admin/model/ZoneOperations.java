@@ -138,8 +138,9 @@ final class ZoneOperations {
     step.submit(
         id,
         () -> {
-          step.predict(id, step.at.plan(step.at.header(id), text));
-          return step.at.importText(step.at.header(id), text).getLast();
+          step.previewImport(step.at.header(id), text);
+          step.predict(id, step.preview);
+          return step.commitImport(step.at.header(id), text);
         });
   }
 
@@ -176,7 +177,7 @@ final class ZoneOperations {
               .header(id)
               .addOverride("locked")
               .setFields(ZoneFields.newBuilder().setTtlSeconds(ttlSeconds));
-      var outcome = step.at.importText(header, "").getLast();
+      var outcome = step.sendImport(header, "");
       assertTrue(
           step.model.zone(id).isOverlay
               ? outcome.hasCommitted()
