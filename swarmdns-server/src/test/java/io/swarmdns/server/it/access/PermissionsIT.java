@@ -171,7 +171,7 @@ class PermissionsIT {
             "DeleteSteeringPolicy",
             "ApplySteering",
             "SetZonePrivacy"));
-    GROUPS.put("`diff`", Set.of("PlanImport"));
+    GROUPS.put("`diff`", Set.of("PlanImport", "CheckPlan"));
     GROUPS.put("`web`", Set.of("CreateLink"));
     GROUPS.put("Decrypt backups", Set.of("GetSavedZoneEpochs", "ExportSavedZone", "ReadSavedZone"));
     GROUPS.put("Drain that node", Set.of("DrainNode", "UndrainNode"));

@@ -112,7 +112,8 @@ final class EverydayCommandsIT {
   void suspiciousEditsWarnAndHistoryFiltersByName() throws Exception {
     var odd = assertSucceeds("record", "add", ZONE, "office", "MX", "10", "nowhere");
     assertTrue(
-        odd.contains("warning: office.acme.example.: MX target nowhere.acme.example. has no"), odd);
+        odd.contains("warning: office.acme.example.: the target nowhere.acme.example. does not"),
+        odd);
     var other = assertSucceeds("record", "add", ZONE, "office", "TXT", "nothing odd");
     assertFalse(other.contains("warning"), other);
     assertSucceeds("record", "set", ZONE, "past", "A", "192.0.2.8");

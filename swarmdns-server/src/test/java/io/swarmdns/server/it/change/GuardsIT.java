@@ -147,7 +147,11 @@ final class GuardsIT {
     owner.run("record add busy.test a.eu.app A 192.0.2.2", "no longer matches *.app.busy.test.");
     owner.run("record delete busy.test idle --yes --strict", "observed only since");
     owner.run("record set busy.test api CNAME host.lab.busy.test. --replace");
-    owner.run("record delete busy.test host.lab --yes --strict --override in-use");
+    owner.expect(
+        REFUSED,
+        "record delete busy.test host.lab --yes --strict --override in-use",
+        "www.shop.example.: the target api.busy.test. leads to host.lab.busy.test.");
+    owner.run("record delete busy.test host.lab --yes --override in-use");
     owner.await("audit", "[overrides in-use]");
   }
 
