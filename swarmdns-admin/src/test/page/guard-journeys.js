@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { api, click, confirm, dns, look, page, see, showTab, visit, ZONE } from "./harness.js";
+import { api, click, confirm, dns, look, page, replace, see, showTab, visit, ZONE } from "./harness.js";
 
 test("the deletion of a busy name in a protected zone needs an override", async () => {
   await api("POST", "zones", { name: "safe.example.", kind: "Native", zone: ZONE });
@@ -56,6 +56,50 @@ test("a finding stands beside its own record, and marks the zone in the list", a
   await see("with problems", page.locator("tr", { hasText: "marked.example" }).first());
   await visit("zone?name=marked.example");
   await see("does not exist", page.locator(".records tr", { hasText: "20 gone" }));
-  await visit("zones");
-  await api("DELETE", "zones/marked.example.");
+});
+
+test("the draft and the previews show the findings that a change would add, in any zone", async () => {
+  const dialog = page.getByRole("dialog");
+  const inShop = "shop.client.example.: the target mail.marked.example. does not exist";
+  await api("POST", "zones", {
+    name: "client.example.",
+    kind: "Native",
+    zone: `${ZONE}shop CNAME mail.marked.example.\n`,
+  });
+  await click(/^Delete mail A /);
+  await see(inShop, page.locator(".draft"));
+  await click(/^Delete www A /);
+  await click(/^Delete www AAAA /);
+  await see("3 warnings", page.locator(".draft"));
+  await see("After the commit: the target www", page.locator(".records tr", { hasText: "10 www" }));
+  const old = page.locator(".records tr", { hasText: "20 gone" });
+  assert.equal(await old.getByText("After the commit").count(), 0);
+  await look("draft-findings");
+  await click("Discard");
+  await page.getByText("After the commit").first().waitFor({ state: "detached" });
+
+  await replace("marked.example.", "gone.marked.example.", "A", "192.0.2.9");
+  await showTab("History");
+  await see("gone A");
+  await click(/^Undo serial/);
+  await see("lists.marked.example.: the target gone.marked.example. does not exist", dialog);
+  await page.keyboard.press("Escape");
+
+  await showTab("Records");
+  await click("Import");
+  await dialog.getByLabel("Or paste its contents").fill(ZONE.replace(/^mail .*\n/m, ""));
+  await dialog.getByLabel(/^Replace/).check();
+  await dialog.locator("button.main").click();
+  await see(inShop, dialog);
+  await page.keyboard.press("Escape");
+
+  await api("POST", "zones", { name: "sub.marked.example.", kind: "Native", zone: ZONE });
+  await replace("client.example.", "wiki.client.example.", "CNAME", "www.sub.marked.example.");
+  await visit("zone?name=sub.marked.example");
+  await showTab("More");
+  await click("Delete zone");
+  await see("wiki.client.example.: the target www.sub.marked.example. does not exist", dialog);
+  await confirm("Delete zone");
+  await page.waitForURL(/#\/zones$/);
+  for (const zone of ["client.example.", "marked.example."]) await api("DELETE", `zones/${zone}`);
 });

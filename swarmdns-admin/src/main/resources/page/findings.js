@@ -8,6 +8,7 @@ import { count, problemText, relative, zoneSentence } from "./words.js";
  * @typedef {{ severity: string, owner: string, type: string, data: string, message: string,
  *   advice: string }} Finding
  * @typedef {{ origin: string, serial: number, records: number }} CheckedZone
+ * @typedef {{ owner: string, type: string, data: string, rrset: { entries: { data: string }[] } }} StoredRecord
  */
 
 /** A check reads every record, so a larger zone or cluster is checked only on request. */
@@ -25,6 +26,16 @@ const hint = ({ severity, message, advice }, zone) =>
 /** @type {(a: { data?: string }, b: { data?: string }) => boolean} */
 export const isSameData = (a, b) => a.data?.toLowerCase() === b.data?.toLowerCase();
 
+/**
+ * A finding about a whole RRset, or about a record that the page spells differently, goes to the RRset's first row.
+ * @param {{ owner: string, type: string, data: string }} finding
+ * @param {StoredRecord} record
+ */
+export const isAbout = (finding, { owner, type, data, rrset: { entries } }) =>
+  finding.owner === owner &&
+  finding.type === type &&
+  (entries.find((entry) => isSameData(entry, finding)) ?? entries[0]).data === data;
+
 export class Findings {
   element = h("section.findings", { "aria-label": "Problems" });
   /** @type {Finding[]} */
@@ -39,15 +50,9 @@ export class Findings {
     this.#changed = changed;
   }
 
-  /**
-   * A finding about a whole RRset, or about a record that the page spells differently, goes to the RRset's first row.
-   * @param {{ owner: string, type: string, data: string, rrset: { entries: { data: string }[] } }} record
-   */
-  hints({ owner, type, data, rrset: { entries } }) {
-    return this.#all
-      .filter((each) => each.owner === owner && each.type === type)
-      .filter((each) => (entries.find((entry) => isSameData(entry, each)) ?? entries[0]).data === data)
-      .map((each) => hint(each, this.#origin));
+  /** @param {StoredRecord} record */
+  hints(record) {
+    return this.#all.filter((each) => isAbout(each, record)).map((each) => hint(each, this.#origin));
   }
 
   /** @param {CheckedZone} zone */

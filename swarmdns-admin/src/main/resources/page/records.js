@@ -4,15 +4,16 @@
 import { convert, me, query, send } from "./api.js";
 import { button, choice, dialog, dot, field, h, put } from "./dom.js";
 import { Draft } from "./draft.js";
-import { Findings, isSameData } from "./findings.js";
+import { Findings, isAbout, isSameData } from "./findings.js";
 import { effectFields, effectNotes, listedEffects, overrides } from "./guards.js";
 import { RecordForm } from "./record-form.js";
 import { hiddenRow, recordRow, state } from "./record-row.js";
-import { difference } from "./review.js";
+import { preview } from "./review.js";
 import { schedule, TimedChanges } from "./timed-changes.js";
-import { count, problemText, relative } from "./words.js";
+import { count, problemText, relative, splitZone } from "./words.js";
 
 const BAR_EFFECTS_MAX = 3;
+const BAR_WARNINGS_MAX = 3;
 
 export class Records {
   body = h("tbody");
@@ -105,12 +106,8 @@ export class Records {
   async #reset({ owner, type }) {
     const { origin } = this.#zone;
     const changeset = { zones: [{ origin, operations: { operations: [{ reset: { owner, type } }] } }] };
-    const [plan] = await send("POST", "changesets?dry_run", changeset);
-    const content = [
-      h("p", "This RRset will follow the base zone again."),
-      difference(plan),
-      effectFields(plan.summary.effects),
-    ];
+    const plans = await send("POST", "changesets?dry_run", changeset);
+    const content = [h("p", "This RRset will follow the base zone again."), preview(plans)];
     dialog(`Reset ${relative(owner, origin)} ${type}`, content, "Reset", async (values) => {
       const answer = await send("POST", `changesets${query({ override: overrides(values) })}`, changeset);
       const isReset = (record) => record.owner === owner && record.type === type;
@@ -133,7 +130,7 @@ export class Records {
       "the record was changed concurrently or already exists. Revert your change and check the current data.";
     const problems = answer instanceof Error ? (answer.problems ?? [{ message: answer.message }]) : [];
     this.#problems = answer.status === 412 ? problems.map((each) => ({ ...each, advice })) : problems;
-    this.#warnings = answer[0]?.summary.diagnostics ?? [];
+    this.#warnings = Array.isArray(answer) ? answer.flatMap((plan) => plan.summary.diagnostics) : [];
     this.#effects = answer[0]?.summary.effects;
     this.#draw();
   }
@@ -141,19 +138,36 @@ export class Records {
   /** Redraws the commit bar and the table. The table is not redrawn while a row editor is open. */
   #draw(focused = document.activeElement.closest("tr")?.dataset.id) {
     const changed = [...this.#draft.changes.values()];
+    // An overlay and a parent zone have the same names as this zone.
+    const isInZone = ({ zone }) => !zone || zone === this.#zone.origin;
     const about = (subject) => {
+      if (!isInZone(subject)) return undefined;
       const named = changed.filter(({ was, now }) => (now ?? was).owner === subject.owner);
       const typed = named.filter(({ was, now }) => (now ?? was).type === subject.type);
       if (subject.data) return typed.findLast(({ was, now }) => isSameData(now ?? was, subject));
       return typed.at(-1) ?? named.at(-1);
     };
     // A message that is shown in a row need not repeat the name of that row.
-    const brief = (problem, row) =>
-      row ? problemText(problem).replace(`${problem.owner}: `, "") : problemText(problem);
+    const { view } = splitZone(this.#zone.origin);
+    const brief = (problem, row) => {
+      const text = problemText(problem);
+      return row ? text.replace(`${problem.owner}: `, "").replace(`${problem.owner} in view ${view}: `, "") : text;
+    };
+    // The bar also lists these warnings, because the row can be out of sight.
+    const ofUnchanged = (row) =>
+      this.#warnings
+        .filter((each) => isInZone(each) && !about(each) && isAbout(each, row.was))
+        .map((each) => h("div.hint", `After the commit: ${brief(each, row)}`));
+    const warnings = (row) => {
+      const all = this.#warnings.filter((each) => about(each) === row).map((each) => h("div.hint", brief(each, row)));
+      if (row || all.length <= BAR_WARNINGS_MAX) return all;
+      const further = h("details", h("summary", "Further warnings"), all.slice(BAR_WARNINGS_MAX));
+      return [all.slice(0, BAR_WARNINGS_MAX), further];
+    };
     const effects = listedEffects(this.#effects).map(({ name, type, text }) => ({ owner: name, type, text }));
     const hints = (row) => [
       this.#problems.filter((each) => about(each) === row).map((each) => h("div.hint.problem", brief(each, row))),
-      this.#warnings.filter((each) => about(each) === row).map((each) => h("div.hint", brief(each, row))),
+      warnings(row),
       row
         ? effects.filter((each) => about(each) === row).map(({ text }) => h("div.hint", text))
         : [
@@ -183,7 +197,7 @@ export class Records {
           this.#zone.origin,
           [
             this.timedChanges.tags(row.was ?? row.now),
-            state(row) ? hints(row) : row.was && this.findings.hints(row.was),
+            state(row) ? hints(row) : row.was && [this.findings.hints(row.was), ofUnchanged(row)],
           ],
           this.#isEditable ? actions : undefined,
         );
@@ -220,10 +234,12 @@ export class Records {
         ),
       );
     }
+    const warnings = this.#warnings.filter((each) => !each.informational);
     put(
       this.bar.firstChild,
       sums,
       this.#problems.length > 0 && h("b.minus", `; ${count(this.#problems.length, "problem")}`),
+      warnings.length > 0 && h("b", `; ${count(warnings.length, "warning")}`),
       hints,
     );
   }

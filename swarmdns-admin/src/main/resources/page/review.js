@@ -25,7 +25,7 @@ function withoutMovedComments(lines) {
   );
 }
 
-export function difference(plan) {
+function changedLines(plan) {
   const lines = linesOf(plan);
   const shown = withoutMovedComments(lines);
   if (lines.length === 0) return h("p", "There are no changes.");
@@ -44,18 +44,20 @@ export function difference(plan) {
         .slice(0, LINES_MAX)
         .map((line) => h(line.startsWith("+") ? "div.plus" : "div.minus", `${line[0]} ${line.slice(1)}`)),
     ),
-    news(warnings(plan.summary)),
   ];
 }
 
+/** The plans after the first are those of the overlays that follow the zone. */
+export const planWarnings = (plans) => news(plans.flatMap((plan) => warnings(plan.summary)));
+
+/** Shows the diff and the warnings of a change of one zone. */
+export const difference = (plans) => [changedLines(plans[0]), planWarnings(plans)];
+
+export const preview = (plans) => [difference(plans), effectFields(plans[0].summary.effects)];
+
 /** @param commit receives the parameter `override` */
-export function review(title, [plan], commit) {
-  dialog(
-    title,
-    [difference(plan), effectFields(plan.summary.effects)],
-    linesOf(plan).length > 0 && "Commit",
-    (values) => commit(overrides(values)),
-  );
+export function review(title, plans, commit) {
+  dialog(title, preview(plans), linesOf(plans[0]).length > 0 && "Commit", (values) => commit(overrides(values)));
 }
 
 export const textFields = () => [

@@ -74,8 +74,9 @@ export function schedule(changeset, done) {
   ];
   dialog("Commit later or temporarily", fields, "Preview", async (/** @type {Record<string, string>} */ values) => {
     const body = { changeset, timing: await timingOf(values) };
-    const [plan] = await send("POST", "timed-changes?dry_run", body);
-    const content = [difference(plan), timetable(plan.summary.timed_change), effectFields(plan.summary.effects)];
+    const plans = await send("POST", "timed-changes?dry_run", body);
+    const { timed_change, effects } = plans[0].summary;
+    const content = [difference(plans), timetable(timed_change), effectFields(effects)];
     dialog("Review the timed change", content, "Commit", async (/** @type {Record<string, string>} */ chosen) =>
       done(await send("POST", `timed-changes${query({ override: overrides(chosen) })}`, body)),
     );

@@ -6,7 +6,7 @@ import { changeDialog, ignoreMissing } from "./controls.js";
 import { button, copyable, dialog, dot, h, news, panel } from "./dom.js";
 import { effectFields, overrides } from "./guards.js";
 import { split, TYPES } from "./record-types.js";
-import { difference, linesOf, review } from "./review.js";
+import { difference, linesOf, planWarnings, review } from "./review.js";
 import { bare, count, due, localTimes, relative, sentence, splitZone, unicodeName, when } from "./words.js";
 
 /** A history entry that changes at most this many RRsets is described in detail; a larger one shows only a count. */
@@ -62,10 +62,10 @@ async function told(origin, entry) {
 
 /** Shows a change that another view has linked to. The history decides whether the user may see it. */
 export async function showChange(origin, serial) {
-  const content = await get(`${zonePath(origin)}/diff${query({ to_serial: serial })}`).then(
-    ([plan]) => difference(plan),
-    (error) => [h("p", "This change is not available in the zone's history."), h("p.help", sentence(error.message))],
-  );
+  const content = await get(`${zonePath(origin)}/diff${query({ to_serial: serial })}`).then(difference, (error) => [
+    h("p", "This change is not available in the zone's history."),
+    h("p.help", sentence(error.message)),
+  ]);
   dialog(`Serial ${serial}`, content);
 }
 
@@ -86,7 +86,7 @@ export async function story(origin, length, more, undone) {
       review(`Undo serial ${entry.serial}`, await send("POST", `${path}&dry_run`), async (override) =>
         undone(await send("POST", override ? `${path}&override=${override}` : path)),
       );
-    const show = async () => dialog(`Serial ${entry.serial}`, difference(await differenceOf(origin, entry)));
+    const show = async () => dialog(`Serial ${entry.serial}`, difference([await differenceOf(origin, entry)]));
     return h(
       "li",
       h("div.what", await told(origin, entry), entry.comment && ` (${commentOf(entry)})`),
@@ -201,10 +201,10 @@ export function settings(zone, reload) {
   const remove = async () => {
     const changeset = { zones: [{ origin: zone.origin, remove: true }] };
     // The deletion of a secondary zone or a catalog has no preview, because the zone must be detached first.
-    const [plan] = await send("POST", "changesets?dry_run", changeset).catch(() => []);
+    const plans = await send("POST", "changesets?dry_run", changeset).catch(() => []);
     dialog(
       `Delete zone: ${bare(zone.origin)}`,
-      [h("p", deletion), effectFields(plan?.summary.effects)],
+      [h("p", deletion), planWarnings(plans), effectFields(plans[0]?.summary.effects)],
       "Delete zone",
       async (values) => {
         const override = overrides(values);
