@@ -359,6 +359,7 @@ abstract class PreviewCommand extends SwarmCommand {
       }
       json.endArray();
     }
+    session.cluster().diagnostics().write(json);
     json.endObject().end();
   }
 }

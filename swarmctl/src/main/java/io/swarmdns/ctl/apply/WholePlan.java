@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -86,9 +87,17 @@ final class WholePlan {
     var timeout = cluster.timeout().plus(CHECK_TIME);
     try (var replies = cluster.stream(admin -> send(admin.checkPlan(), zones, group), timeout)) {
       for (var reply = replies.next(); reply != null; reply = replies.next()) {
-        verdicts.putIfAbsent(reply.getSummary().getOrigin(), reply.getSummary());
+        verdicts.merge(reply.getSummary().getOrigin(), reply.getSummary(), WholePlan::merged);
       }
     }
+  }
+
+  /// A node follows only the changes of the zones that it holds, so a later node can have further
+  /// warnings about a zone.
+  private static PlanSummary merged(PlanSummary first, PlanSummary later) {
+    var warnings = new LinkedHashSet<>(first.getWarningsList());
+    warnings.addAll(later.getWarningsList());
+    return first.toBuilder().clearWarnings().addAllWarnings(warnings).build();
   }
 
   private static BlockingClientCall<PlanPart, PlanPiece> send(

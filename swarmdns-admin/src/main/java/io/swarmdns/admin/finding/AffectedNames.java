@@ -57,6 +57,9 @@ final class AffectedNames {
   /// The reasons why records may be missing.
   final Set<String> limits = new LinkedHashSet<>();
 
+  /// The names of which only some references were found.
+  final Set<DomainName> truncated = new HashSet<>();
+
   /// Whether some zones were too large to be searched for references.
   boolean hasUnsearchedZones;
 
@@ -82,11 +85,22 @@ final class AffectedNames {
   void addZone(PlannedZone zone) {
     var origin = zone.id().origin();
     search(origin, /* isTree= */ true);
-    for (var above : origin.upwards().skip(1).map(zone.id()::withOrigin).toList()) {
-      if (plan.isJudgedHere(above)) {
-        addOwner(above, origin); // The delegation.
+    for (var name : origin.upwards().skip(1).toList()) {
+      for (var above : inAllViews(name)) {
+        if (plan.isJudgedHere(above)) {
+          addOwner(above, origin); // The delegation.
+        }
       }
     }
+  }
+
+  private List<ZoneId> inAllViews(DomainName origin) {
+    var zones = new ArrayList<>(List.of(ZoneId.of(origin)));
+    context
+        .clusterSettings()
+        .views()
+        .forEach(view -> zones.add(new ZoneId(origin, view.getName())));
+    return zones;
   }
 
   /// Adds the changes of an existing zone, with everything that depends on them.
@@ -271,6 +285,7 @@ final class AffectedNames {
         searchAnswers(owner);
       }
     }
+    reply.getTruncatedList().forEach(name -> truncated.add(DomainName.parse(name)));
     hasUnsearchedZones |= reply.getIncomplete();
   }
 }

@@ -25,6 +25,7 @@ final class DanglingTargets {
   private final Map<RecordTarget, Finding> ownFindings;
 
   private final List<Chain> batch = new ArrayList<>();
+  private boolean lacksOwnFindings;
 
   /// @param end the name that the chain has reached
   /// @param isInternal whether that name comes from a private zone or a view
@@ -39,6 +40,11 @@ final class DanglingTargets {
     this.outside = outside;
     this.findings = findings;
     this.ownFindings = ownFindings;
+  }
+
+  /// Assumes that the zone's own checks, which have not run, report each CNAME target in the zone.
+  void assumeOwnFindings() {
+    lacksOwnFindings = true;
   }
 
   void add(RecordTarget record) {
@@ -90,7 +96,11 @@ final class DanglingTargets {
           subject(chain)
               .unknown("the target was not checked, because zone " + zone + " is unavailable");
     }
-    if (state.getKind() == Kind.CNAME) {
+    // The zone's own checks can report a CNAME record only if it is in the zone.
+    boolean isReported =
+        zone.equals(findings.zone())
+            && (lacksOwnFindings || ownFindings.containsKey(chain.record()));
+    if (state.getKind() == Kind.CNAME && !isReported) {
       reportCname(chain);
     }
   }
@@ -116,9 +126,7 @@ final class DanglingTargets {
 
   private void reportCname(Chain chain) {
     var record = chain.record();
-    if (record.needsHostName()
-        && chain.end().equals(record.target())
-        && !ownFindings.containsKey(record)) {
+    if (record.needsHostName() && chain.end().equals(record.target())) {
       findings
           .about("record", record.owner(), record.type())
           .ofRecord(record.dataText())

@@ -12,6 +12,7 @@ import io.swarmdns.proto.ZoneFinding.Severity;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.ZoneVersion;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -72,6 +73,7 @@ public final class NewFindings {
         addSizeLimit(zone, affected);
       } else if (zone.exists(Side.BEFORE)) {
         affected.addChanges(zone, zone.changes());
+        affected.addChanges(zone, inheritedChanges(zone));
         deletesRecords |= zone.changes().stream().anyMatch(change -> change.after() == null);
       } else {
         zone.changes().forEach(change -> affected.addOwner(zone.id(), change.owner()));
@@ -83,6 +85,15 @@ public final class NewFindings {
       affected.limits.add("some zones are too large to be searched for references");
     }
     return compare(affected);
+  }
+
+  /// The edit of an overlay lacks the changes that it inherits from the same request.
+  private List<RRsetChange> inheritedChanges(PlannedZone zone) {
+    if (zone.kind() != PlannedZone.Kind.CHANGED
+        || zone.version(Side.AFTER).filter(ZoneVersion::isOverlay).isEmpty()) {
+      return List.of();
+    }
+    return plan.find(ZoneId.of(zone.id().origin())).map(PlannedZone::changes).orElse(List.of());
   }
 
   private static void addSizeLimit(PlannedZone zone, AffectedNames affected) {
@@ -119,6 +130,17 @@ public final class NewFindings {
         compare(id, (checker, _) -> checker.checkReferences(records), result);
       }
     });
+    result.gained().values().stream()
+        .flatMap(List::stream)
+        .flatMap(finding -> finding.target().stream())
+        .filter(affected.truncated::contains)
+        .findFirst()
+        .ifPresent(name ->
+            result
+                .limits()
+                .add(
+                    "further records refer to %s; list them with swarmctl zone check"
+                        .formatted(name)));
     return result;
   }
 

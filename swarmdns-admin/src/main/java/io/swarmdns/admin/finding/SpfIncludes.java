@@ -14,10 +14,10 @@ import java.util.Set;
 /// Follows the includes of SPF records through the cluster's zones (RFC 7208 §4.6.4 and §5.2).
 record SpfIncludes(ClusterView view, FindingList findings) {
   void check(DomainName owner, List<byte[]> texts) {
-    var own = TargetStates.spf(texts);
-    if (own.size() == 1) {
+    // Each record is evaluated alone, because a change knows only single records of other zones.
+    for (var text : TargetStates.spf(texts)) {
       new Evaluation()
-          .visit(owner, own.getFirst())
+          .visit(owner, text)
           .ifPresent(error ->
               findings
                   .about(FindingList.MAIL_POLICY, owner, RrType.TXT)

@@ -56,7 +56,7 @@ public final class ZoneChecker {
   }
 
   public void checkAll(ZoneVersion zone, Instant now) {
-    addOwnFindings(StoredZoneChecks.of(zone, now, hasher));
+    addOwnFindings(zone, StoredZoneChecks.of(zone, now, hasher));
     var delegations = new DelegationChecks(view, zone, hasher, findings, ownFindings);
     var reader = new NodeRRsets(zone.origin());
     var nodes = zone.nodes();
@@ -68,7 +68,7 @@ public final class ZoneChecker {
   }
 
   void checkNames(ZoneVersion zone, Set<DomainName> names) {
-    addOwnFindings(StoredZoneChecks.at(zone, names, hasher));
+    addOwnFindings(zone, StoredZoneChecks.at(zone, names, hasher));
     var delegations = new DelegationChecks(view, zone, hasher, findings, ownFindings);
     var reader = new NodeRRsets(zone.origin());
     var lookup = new OwnerLookup(hasher);
@@ -84,6 +84,7 @@ public final class ZoneChecker {
 
   /// Checks single records of a zone that may be on other nodes.
   void checkReferences(Collection<NameReference> references) {
+    targets.assumeOwnFindings();
     for (var reference : references) {
       var owner = DomainName.parse(reference.getOwner());
       int type = RecordTypes.parse(reference.getType()).orElseThrow();
@@ -130,7 +131,7 @@ public final class ZoneChecker {
     RecordTarget.ofSource(zone, source).forEach(targets::add);
   }
 
-  private void addOwnFindings(StoredZoneChecks.Result result) {
+  private void addOwnFindings(ZoneVersion zone, StoredZoneChecks.Result result) {
     if (result.hasMore()) {
       findings.markIncomplete();
     }
@@ -145,10 +146,10 @@ public final class ZoneChecker {
                   finding.owner(),
                   finding.type(),
                   ByteString.copyFrom(data.duplicate()).toByteArray());
-      if (record.isPresent()) {
-        ownFindings.put(record.get(), finding);
-      } else {
+      if (record.isEmpty()) {
         add("record", finding);
+      } else if (!SourceRecord.isDerived(zone, finding.owner(), finding.type())) {
+        ownFindings.put(record.get(), finding);
       }
     }
   }

@@ -7,7 +7,9 @@ import io.swarmdns.proto.NameLookup;
 import io.swarmdns.proto.NameLookupReply;
 import io.swarmdns.proto.NameReference;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.RecordTypes;
 import java.util.Collection;
@@ -96,7 +98,13 @@ final class ReferenceSearch {
           boolean isWanted =
               names.contains(target)
                   || (!trees.isEmpty() && target.upwards().anyMatch(trees::contains));
-          if (isWanted && !records.isOccluded(record.owner())) {
+          // A check follows the hosts of a pool, instead of its current answer.
+          boolean isSkipped =
+              isWanted
+                  && isForCheck
+                  && record.type() == RrType.CNAME
+                  && SourceRecord.isDerived(zone, record.owner(), record.type());
+          if (isWanted && !isSkipped && !records.isOccluded(record.owner())) {
             int count = counts.merge(target, 1, Integer::sum);
             add(zone.id(), record, count, limit(zone.id(), owner, target));
           }

@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.swarmdns.peer.channel.Caller;
+import java.nio.file.Files;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,6 +83,16 @@ class ChangeWarningsTest extends SettingsFilesFixture {
     ctl(0, "pool create web --target 192.0.2.8");
     ctl(0, "record set a.test www POOL web --replace --strict");
     assertFalse(ctl(1, "zone check a.test").contains("ipv4hint"));
+  }
+
+  @Test
+  void aRemarkSaysThatOnlySomeRecordsOfAnotherZoneAreListed() throws Exception {
+    var aliases = IntStream.range(0, 11).mapToObj("alias%d 60 CNAME mail.a.test.\n"::formatted);
+    var file = home.resolve("many.zone");
+    Files.writeString(file, ZoneOperations.apex(1) + aliases.collect(Collectors.joining()));
+    ctl(0, "zone import many.test " + file + " --yes");
+    assertMentions(
+        ctl(0, "record delete a.test mail A"), "further records refer to mail.a.test.; list them");
   }
 
   @Test

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// versions are independent of any proposal, and need no lock. Not thread-safe.
 public final class PlannedZones implements AutoCloseable {
   private final GroupContents state;
+  private final PlannedSteering steering;
   private final Map<ZoneId, PlannedZone> all = new LinkedHashMap<>();
 
   /// The zones of the request that another node judges.
@@ -35,6 +37,7 @@ public final class PlannedZones implements AutoCloseable {
 
   public PlannedZones(GroupContents state) {
     this.state = state;
+    steering = new PlannedSteering(state);
   }
 
   /// Call this while the proposal is the newest one. An edit is later applied to the published
@@ -143,9 +146,35 @@ public final class PlannedZones implements AutoCloseable {
         () -> new Versions(before.orElse(null), own(builder.build(own.get().serial()))));
   }
 
+  /// Adds an overlay that may or may not have followed its planned base zone yet. Reads the whole
+  /// zones.
+  public void addRebuiltOverlay(ZoneVersion overlay) {
+    var base = find(ZoneId.of(overlay.origin())).orElseThrow();
+    var kept = retain(overlay);
+    Function<Side, ZoneVersion> rebuilt =
+        side ->
+            base.version(side)
+                .map(it -> own(new OverlayBuilder(it, kept, state.hasher()).build(kept.serial())))
+                .orElse(kept);
+    add(
+        overlay.id(),
+        Kind.INHERITED,
+        Optional.empty(),
+        () -> new Versions(rebuilt.apply(Side.BEFORE), rebuilt.apply(Side.AFTER)));
+  }
+
   private void add(
       ZoneId id, Kind kind, Optional<List<RRsetChange>> edit, Supplier<Versions> loader) {
-    all.put(id, new PlannedZone(id, kind, edit, loader, state.hasher()));
+    all.put(id, new PlannedZone(id, kind, edit, () -> steered(loader.get(), edit), state.hasher()));
+  }
+
+  private Versions steered(Versions versions, Optional<List<RRsetChange>> edit) {
+    var after = versions.after();
+    if (after == null || after.equals(versions.before())) {
+      return versions;
+    }
+    var derived = steering.missing(after, edit);
+    return derived.isEmpty() ? versions : new Versions(versions.before(), branch(after, derived));
   }
 
   private Optional<ZoneVersion> stored(ZoneId id) {
@@ -213,5 +242,6 @@ public final class PlannedZones implements AutoCloseable {
   public void close() {
     held.reversed().forEach(ZoneVersion::release);
     held.clear();
+    steering.clear();
   }
 }

@@ -9,6 +9,7 @@ import io.swarmdns.zone.store.NodeNames;
 import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.OwnerNode;
+import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.RecordTable;
 import java.io.ByteArrayOutputStream;
@@ -163,7 +164,10 @@ public final class StoredZoneChecks {
                 .filter(parent -> !parent.equals(DomainName.ROOT))
                 .map(parent -> "*." + parent)
                 .orElse("*."));
-    if ((node == 0 || OwnerNode.rrsetCount(node) == 0) && lookup.find(zone, wildcard) != 0) {
+    // The records of an ALIAS appear only after the commit.
+    boolean isEmpty =
+        (node == 0 || OwnerNode.rrsetCount(node) == 0) && SourceRecord.at(zone, host).isEmpty();
+    if (isEmpty && lookup.find(zone, wildcard) != 0) {
       ofPosition.warning(
           host,
           RrType.A,

@@ -100,6 +100,16 @@ public record Derivation(SourceRecord source, Map<Integer, RRsetData> rrsets) {
         .allMatch(type -> Objects.equals(present.get(type), rrsets.get(type)));
   }
 
+  /// Returns the changes that give a version this data, for a [ZoneBranch].
+  @Internal
+  public List<RRsetChange> changesIn(ZoneVersion zone, OwnerLookup lookup) {
+    var present = DerivedData.rrsets(zone, source.owner(), lookup);
+    return types(source, present).stream()
+        .filter(type -> !Objects.equals(present.get(type), rrsets.get(type)))
+        .map(type -> new RRsetChange(source.owner(), type, present.get(type), rrsets.get(type)))
+        .toList();
+  }
+
   void writeTo(ZoneDraft draft) {
     try {
       types(source, draft.after(source.owner()))

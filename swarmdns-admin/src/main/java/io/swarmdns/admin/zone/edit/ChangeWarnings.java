@@ -78,7 +78,10 @@ public record ChangeWarnings(
           var shown = new ArrayList<>(gained);
           removeInherited(id, shown, findings.gained());
           if (plan.isJudgedHere(id)) {
-            shown.removeIf(finding -> input == Input.ZONE_FILE && finding.isOfZoneFile());
+            if (input == Input.ZONE_FILE
+                && plan.find(id).orElseThrow().kind() != PlannedZone.Kind.INHERITED) {
+              shown.removeIf(CheckFinding::isOfZoneFile);
+            }
             if (!isReadable.test(id)) {
               keepChangedNames(plan.find(id).orElseThrow(), shown);
             }

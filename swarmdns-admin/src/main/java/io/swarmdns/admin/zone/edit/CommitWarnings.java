@@ -12,6 +12,7 @@ import io.swarmdns.authority.state.PlannedZones;
 import io.swarmdns.authority.state.ZoneHistory;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneSerial;
 import io.swarmdns.zone.name.ZoneId;
@@ -77,8 +78,9 @@ record CommitWarnings(AdminContext context, GroupContext group, NameLookups look
 
   /// Returns false if the old version is unknown.
   private boolean add(PlannedZones plan, Request request, ZoneId id, ZoneSerial result) {
+    var history = group.state().history(id).orElse(List.of());
     var step =
-        group.state().history(id).orElse(List.of()).stream()
+        history.stream()
             .filter(each -> each.getAfter().getSerial() == result.getSerial())
             .filter(each -> !ZoneHistory.keepsRecords(each))
             .findFirst()
@@ -88,7 +90,9 @@ record CommitWarnings(AdminContext context, GroupContext group, NameLookups look
         return false;
       }
       var kind = request.named().contains(id) ? Kind.CHANGED : Kind.INHERITED;
-      if (!step.hasBefore()) {
+      // The history of a deleted zone continues when a zone of its name is created.
+      int earlier = history.indexOf(step) + 1;
+      if (!step.hasBefore() || (earlier < history.size() && history.get(earlier).getDeleted())) {
         plan.addVersions(id, Kind.CREATED, null, current.get());
       } else if (step.hasChanges()) {
         plan.addCommitted(
@@ -98,7 +102,32 @@ record CommitWarnings(AdminContext context, GroupContext group, NameLookups look
       } else {
         return false;
       }
+      if (id.isInDefaultView()) {
+        for (var view : context.clusterSettings().views()) {
+          addOverlay(plan, request, new ZoneId(id.origin(), view.getName()), step);
+        }
+      }
       return true;
+    }
+  }
+
+  /// The outcome omits the overlays that follow a base zone, either in its commit or later.
+  private void addOverlay(PlannedZones plan, Request request, ZoneId id, HistoryRecord ofBase) {
+    try (var overlay = group.store().lease(id).orElse(null)) {
+      if (overlay == null || !overlay.get().isOverlay() || request.named().contains(id)) {
+        return;
+      }
+      var step =
+          group.state().history(id).orElse(List.of()).stream()
+              .filter(
+                  each -> each.hasChanges() && each.getRequestId().equals(ofBase.getRequestId()))
+              .findFirst();
+      if (step.isPresent()) {
+        var changes = ZoneMessages.changes(step.get().getChanges().getChangesList());
+        plan.addCommitted(Kind.INHERITED, overlay.get(), changes);
+      } else if (request.input() == ChangeWarnings.Input.ZONE_FILE) {
+        plan.addRebuiltOverlay(overlay.get());
+      }
     }
   }
 
