@@ -20,6 +20,7 @@ final class GuardVerdict {
   private final String id;
   private final Set<String> certain = new TreeSet<>();
   private final Set<String> possible = new TreeSet<>();
+  private final Set<RRsetKey> lostAnswers = new TreeSet<>();
   private int deletions;
 
   GuardVerdict(Model before, Model after, String id) {
@@ -76,6 +77,7 @@ final class GuardVerdict {
         possible.add(ModelProtection.IN_USE);
       }
     } else if (hasAnswer(before, key) && !hasAnswer(after, key)) {
+      lostAnswers.add(key);
       certain.add(ModelProtection.IN_USE);
     }
   }
@@ -104,9 +106,12 @@ final class GuardVerdict {
         && after.zones.containsKey(id);
   }
 
-  /// The model does not know the age of an RRset.
-  void allowRecentAdditions() {
-    certain.remove(ModelProtection.IN_USE);
+  /// Only the deletion of the zone, or of an RRset that is known to be old, must be refused.
+  void allowRecentAdditions(long nowMillis) {
+    if (after.zones.containsKey(id)
+        && lostAnswers.stream().noneMatch(key -> before.ages.isOld(id, key, nowMillis))) {
+      certain.remove(ModelProtection.IN_USE);
+    }
   }
 
   /// The number of deleted RRsets that the guard mass-deletion may add to its sum.

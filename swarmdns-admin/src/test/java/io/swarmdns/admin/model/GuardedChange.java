@@ -25,7 +25,9 @@ final class GuardedChange {
     this.step = step;
     verdict = new GuardVerdict(step.committed, step.model, id);
     this.id = verdict.hidesBaseZone() ? Model.BASE : id;
-    verdict.allowRecentAdditions();
+    long nowMillis = step.at.context.clock().millis();
+    step.committed.ages.observe(step.committed, nowMillis);
+    verdict.allowRecentAdditions(nowMillis);
     step.model.guardedDeletions += verdict.deletions();
   }
 

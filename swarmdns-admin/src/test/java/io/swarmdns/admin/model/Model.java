@@ -70,6 +70,8 @@ final class Model {
   /// The number of RRsets at the names of timed changes, in all zones.
   int timedRRsets;
 
+  RRsetAges ages = new RRsetAges();
+
   /// A kind of client, with its IPv4 address.
   enum Client {
     OUTSIDE(0xc6336401),
@@ -101,6 +103,7 @@ final class Model {
     zones.forEach((id, zone) -> copy.zones.put(id, zone.copy()));
     deleted.forEach((id, zone) -> copy.deleted.put(id, zone.copy()));
     copy.settings.putAll(settings);
+    copy.ages = ages;
     copy.pool = pool;
     copy.drains = drains;
     copy.grants = grants;

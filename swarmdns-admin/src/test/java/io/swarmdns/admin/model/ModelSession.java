@@ -70,6 +70,7 @@ final class ModelSession implements AutoCloseable {
     }
     checks.seen.add(operation);
     model = step.model;
+    model.ages.observe(operation, step);
     checks.timed.checkOperation(operation, model);
     settleAndCheck();
     step.prediction.ifPresent(Prediction::check);
