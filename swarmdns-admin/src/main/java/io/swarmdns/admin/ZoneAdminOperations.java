@@ -127,10 +127,7 @@ record ZoneAdminOperations(
         .onEventLoop()
         .routeByGroup(ZoneRouting::groupOfEdit)
         .httpAt("POST changesets");
-    rows.streaming(
-            AdminGrpc.getPlanEditMethod(),
-            EDIT,
-            (actor, edit, responses) -> groups.current().plans().planEdit(actor, edit, responses))
+    rows.streaming(AdminGrpc.getPlanEditMethod(), EDIT, groups::planEdit)
         .routeByGroup(ZoneRouting::groupOfEdit)
         .httpAt("POST changesets");
     rows.unary(AdminGrpc.getMoveZoneMethod(), EDIT, moves::move)

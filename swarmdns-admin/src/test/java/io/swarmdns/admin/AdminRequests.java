@@ -42,6 +42,15 @@ public final class AdminRequests {
     return at.admin().edit(EditRequest.newBuilder().setChangeset(changeset).build()).next();
   }
 
+  /// Commits an edit whose first reply is a warning, and returns that warning.
+  static String commitWithWarning(TestNode at, ZoneEdit.Builder zone) {
+    var changeset = Changeset.newBuilder().setRequestId(at.requestId()).addZones(zone);
+    var replies = at.admin().edit(EditRequest.newBuilder().setChangeset(changeset).build());
+    var warning = replies.next().getImporting().getWarning();
+    assertCommitted(replies.next());
+    return warning;
+  }
+
   static ZoneEdit.Builder createZone(String origin, int group) {
     return createZone(origin).setGroup(group);
   }

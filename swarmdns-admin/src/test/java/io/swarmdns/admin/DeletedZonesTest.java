@@ -267,7 +267,8 @@ class DeletedZonesTest {
     assertEquals(1, zone(n1, NAME).getSerial());
 
     assertCommitted(edit(n1, remove(NAME)));
-    assertCommitted(edit(n1, undelete(0)));
+    var warning = AdminRequests.commitWithWarning(n1, undelete(0));
+    assertTrue(warning.contains("secondary servers will keep their old copy"), warning);
     assertEquals(1, zone(n1, NAME).getSerial());
     assertTrue(zone(n1, NAME).getIsSigned());
   }

@@ -93,7 +93,7 @@ public final class TestGroup implements AutoCloseable {
             leader,
             new LiveWaits("", board, () -> Map.copyOf(liveNodes)),
             board,
-            new EditPreview(parser, state, store),
+            new EditPreview(parser, state, store, log),
             () -> false,
             Optional::empty,
             () -> false);

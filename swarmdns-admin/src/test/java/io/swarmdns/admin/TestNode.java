@@ -629,7 +629,8 @@ public final class TestNode implements AutoCloseable {
         .toList();
   }
 
-  List<EditProgress> importWithProgress(ImportHeader.Builder header, String text) throws Exception {
+  public List<EditProgress> importWithProgress(ImportHeader.Builder header, String text)
+      throws Exception {
     return send(
         header,
         ByteString.copyFromUtf8(text),
@@ -655,12 +656,16 @@ public final class TestNode implements AutoCloseable {
 
   public EditProgress importStream(ImportHeader.Builder header, ByteString stream)
       throws Exception {
-    return this.<EditProgress>send(
-            header.setZoneStream(true), stream, AdminGrpc.newStub(channel)::import_)
-        .getLast();
+    return streamReplies(header, stream).getLast();
   }
 
-  List<PlanPiece> planStream(ImportHeader.Builder header, ByteString stream) throws Exception {
+  public List<EditProgress> streamReplies(ImportHeader.Builder header, ByteString stream)
+      throws Exception {
+    return send(header.setZoneStream(true), stream, AdminGrpc.newStub(channel)::import_);
+  }
+
+  public List<PlanPiece> planStream(ImportHeader.Builder header, ByteString stream)
+      throws Exception {
     return send(header.setZoneStream(true), stream, AdminGrpc.newStub(channel)::planImport);
   }
 

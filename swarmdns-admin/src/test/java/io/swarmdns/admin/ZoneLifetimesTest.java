@@ -192,7 +192,8 @@ class ZoneLifetimesTest {
     var _ = createSignAndDelete(0);
     var _ = create(0);
     assertCommitted(edit(n1, remove(NAME)));
-    assertCommitted(edit(n1, undelete(0)));
+    var warning = AdminRequests.commitWithWarning(n1, undelete(0));
+    assertTrue(warning.contains("does not inherit its keys"), warning);
     assertNoSettings();
   }
 

@@ -20,6 +20,7 @@ import io.swarmdns.proto.TimedChangeInfo;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneSerial;
 import io.swarmdns.system.Plural;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +38,7 @@ public final class EditRunner implements EditSubmitter.Listener {
   private final Set<String> reportedNodes = new HashSet<>();
   private int retries;
   private final Set<Object> warned = new HashSet<>();
+  private final List<String> previewed = new ArrayList<>();
   private boolean changedNothing;
   private Refused.Kind refusal = Refused.Kind.KIND_UNSPECIFIED;
   private String bulkZone = "";
@@ -53,7 +55,18 @@ public final class EditRunner implements EditSubmitter.Listener {
   public EditRunner afterPreview(PlanSummary preview) {
     warned.add(preview.getWarning());
     warned.addAll(preview.getWarningsList());
+    previewed.add(preview.getWarning());
+    preview.getWarningsList().forEach(warning -> previewed.add(warning.getMessage()));
     return this;
+  }
+
+  /// A commit joins the warnings about a whole zone into one text, but a preview lists them.
+  private String withoutPreviewed(String joined) {
+    var rest = "; " + joined + "; ";
+    for (var message : previewed) {
+      rest = rest.replace("; " + message + "; ", "; ");
+    }
+    return rest.replaceAll("^; |; $", "");
   }
 
   /// Submits the edit and reports the result. With `--dry-run`, only prints a preview.
@@ -154,7 +167,7 @@ public final class EditRunner implements EditSubmitter.Listener {
     var messages = ofBatch.map(BatchResult::getProgressList).orElse(List.of());
     for (var message : messages) {
       if (warned.add(message.getImporting().getWarning())) {
-        session.warn(message.getImporting().getWarning());
+        session.warn(withoutPreviewed(message.getImporting().getWarning()));
       }
       if (call instanceof ChangesetCall) { // The preview of an import has shown its warnings.
         session.warn(
@@ -242,7 +255,7 @@ public final class EditRunner implements EditSubmitter.Listener {
   public void importing(ImportProgress progress) {
     session.cluster().diagnostics().addFrom(progress);
     if (warned.add(progress.getWarning())) {
-      session.warn(progress.getWarning());
+      session.warn(withoutPreviewed(progress.getWarning()));
     }
     session.warn(progress.getWarningsList().stream().filter(warned::add).toList(), file);
     if (session.isJson() || !session.terminal().isTerminal()) {

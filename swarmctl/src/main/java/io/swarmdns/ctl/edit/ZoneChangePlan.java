@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// The planned or past changes of one zone. Diff lines are printed as they arrive in text mode, and
 /// collected in JSON mode.
 ///
+/// @param summary if the plan has several zones, the serials are those of the first zone
 /// @param refused the reason why the change would be rejected; null if it is acceptable
 /// @param lines the diff lines; collected only for JSON output
 public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, List<String> lines) {
@@ -61,14 +62,15 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
     for (PlanPiece piece = pieces.next(); piece != null; piece = pieces.next()) {
       switch (piece.getPieceCase()) {
         case SUMMARY -> {
-          summary = piece.getSummary();
-          if (summary.hasReverted()) {
-            session.print(revertedLine(summary.getReverted()));
+          var ofZone = piece.getSummary();
+          summary = summary.getOrigin().isEmpty() ? ofZone : combined(summary, ofZone);
+          if (ofZone.hasReverted()) {
+            session.print(revertedLine(ofZone.getReverted()));
           }
-          session.print(summaryLine(summary));
-          session.cluster().diagnostics().addFrom(summary);
-          session.warn(summary.getWarning());
-          session.warn(summary.getWarningsList(), file);
+          session.print(summaryLine(ofZone));
+          session.cluster().diagnostics().addFrom(ofZone);
+          session.warn(ofZone.getWarning());
+          session.warn(ofZone.getWarningsList(), file);
         }
         case LINES -> add(session, piece.getLines(), lines);
         case REFUSED -> {
@@ -88,6 +90,29 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
     }
     new EffectOutput(summary.getEffects()).print(session);
     return new ZoneChangePlan(summary, null, lines);
+  }
+
+  /// Adds the counts, the warnings and the effects of a further zone to the summary of the first.
+  static PlanSummary combined(PlanSummary first, PlanSummary further) {
+    var all =
+        first.toBuilder()
+            .setRecordsAdded(first.getRecordsAdded() + further.getRecordsAdded())
+            .setRecordsRemoved(first.getRecordsRemoved() + further.getRecordsRemoved())
+            .setLinesLeftOut(first.getLinesLeftOut() || further.getLinesLeftOut())
+            .addAllWarnings(further.getWarningsList());
+    if (!further.getWarning().isEmpty()) {
+      all.setWarning(
+          (first.getWarning().isEmpty() ? "" : first.getWarning() + "; ") + further.getWarning());
+    }
+    if (further.hasEffects()) {
+      var earlier = first.getEffects();
+      var added = further.getEffects();
+      all.getEffectsBuilder()
+          .mergeFrom(added)
+          .setLostAnswers(earlier.getLostAnswers() + added.getLostAnswers())
+          .setCachedSeconds(Math.max(earlier.getCachedSeconds(), added.getCachedSeconds()));
+    }
+    return all.build();
   }
 
   /// Prints the effects of a zone whose diff has been printed earlier.

@@ -9,10 +9,12 @@ import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
+import io.swarmdns.ctl.edit.ZoneChangePlan;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.DeletedZone;
+import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZoneRequest;
@@ -125,12 +127,6 @@ final class ZoneDeletionCommands {
     protected ExitCode run(CommandSession session) throws InterruptedException {
       var deleted = DeletedZoneLookup.find(session, zone.id());
       deleted.ifPresent(this::check);
-      if (edit.dryRun() && deleted.isPresent()) {
-        session.print(
-            "%s would be restored with its content at serial %d"
-                .formatted(zone.id(), Integer.toUnsignedLong(deleted.get().getSerial())));
-        return ExitCode.DONE;
-      }
       int group = deleted.isPresent() ? deleted.get().getGroup() : groupOfZone(session, zone.id());
       var changeset =
           edit.changeset(zone.id())
@@ -138,7 +134,26 @@ final class ZoneDeletionCommands {
               .addZones(
                   ZoneEdit.newBuilder().setOrigin(zone.id()).setUndelete(true).setGroup(group))
               .build();
-      return EditRunner.run(session, edit, changeset);
+      return edit.dryRun() && deleted.isPresent()
+          ? preview(session, new ChangesetCall(changeset, edit.level()), deleted.get())
+          : EditRunner.run(session, edit, changeset);
+    }
+
+    /// Omits the diff, which would list the whole zone.
+    private ExitCode preview(CommandSession session, ChangesetCall call, DeletedZone deleted)
+        throws InterruptedException {
+      var plan = call.plan(session.withoutText());
+      var refused = plan.refused();
+      // An older node rejects the preview of every undeletion as malformed.
+      boolean isSupported = refused == null || refused.getKind() != Refused.Kind.MALFORMED;
+      if (isSupported) {
+        plan.throwIfRefused();
+      }
+      session.print(
+          "%s would be restored with its content at serial %d"
+              .formatted(zone.id(), Integer.toUnsignedLong(deleted.getSerial())));
+      ZoneChangePlan.printEffects(session, plan.summary());
+      return isSupported ? plan.exitCode() : ExitCode.DONE;
     }
 
     private void check(DeletedZone deleted) {

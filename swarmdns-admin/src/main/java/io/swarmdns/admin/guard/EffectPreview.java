@@ -6,10 +6,12 @@ import io.swarmdns.admin.lookup.StoredNames;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.admin.rpc.Diagnostics;
 import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.admin.stats.AnswerUsage;
 import io.swarmdns.authority.edit.ChangesetRefused;
 import io.swarmdns.authority.edit.GuardedAuthors;
+import io.swarmdns.authority.edit.GuardedZones;
 import io.swarmdns.authority.guard.ChangeImpact;
 import io.swarmdns.authority.guard.EffectText;
 import io.swarmdns.authority.guard.GuardCheck;
@@ -18,6 +20,7 @@ import io.swarmdns.authority.guard.ImpactAnalysis;
 import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.GuardServices;
+import io.swarmdns.authority.state.GuardServices.Assessment;
 import io.swarmdns.authority.state.PlannedZone;
 import io.swarmdns.authority.state.PlannedZone.Side;
 import io.swarmdns.authority.state.PlannedZones;
@@ -29,6 +32,7 @@ import io.swarmdns.proto.ChangeEffects;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.NameLookup;
 import io.swarmdns.proto.NameLookupReply;
+import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.proto.PlannedGuards;
 import io.swarmdns.proto.RRsetKey;
 import io.swarmdns.proto.Refused;
@@ -97,9 +101,23 @@ public final class EffectPreview {
     }
   }
 
+  /// The effects of a change of one zone.
+  ///
+  /// @param warning the risks of a change that the guards allow; empty if there are none
+  public record Verdict(ChangeEffects effects, String warning) {
+    static final Verdict NONE = new Verdict(ChangeEffects.getDefaultInstance(), "");
+
+    public void addTo(PlanSummary.Builder summary) {
+      summary.setEffects(effects);
+      if (!warning.isEmpty()) {
+        summary.addWarnings(Diagnostics.ofGuard(summary.getOrigin(), warning));
+      }
+    }
+  }
+
   /// @param state the placement group that would commit the zone
   /// @param declared the changes of protection that will precede the request
-  public ChangeEffects of(
+  public Verdict judge(
       GroupContents state, PlannedZone zone, GuardedAuthor author, PlannedGuards declared)
       throws InterruptedException {
     var guards = new Guards(state, author, declared);
@@ -110,25 +128,43 @@ public final class EffectPreview {
     if (before.isEmpty()) {
       return unknown(zone.id());
     }
-    var effects = analyze(guards, before.get(), zone.version(Side.AFTER), zone.edit());
+    var verdict = analyze(guards, before.get(), zone.version(Side.AFTER), zone.edit());
     // The guards of the base zone judge an inherited change.
     return zone.kind() == PlannedZone.Kind.INHERITED
-        ? effects.toBuilder().clearRefusals().build()
-        : effects;
+        ? new Verdict(verdict.effects().toBuilder().clearRefusals().build(), "")
+        : verdict;
   }
 
   private record Guards(GroupContents state, GuardedAuthor author, PlannedGuards declared) {}
 
-  /// A new zone replaces answers of its parent, which is copied from another node if it has guards.
-  private ChangeEffects ofNewZone(Guards guards, ZoneVersion zone) throws InterruptedException {
-    var id =
-        ImpactAnalysis.parent(guards.state(), zone)
-            .filter(actor.scope()::allows)
-            .filter(ZoneVisibility.ofCaller(context))
-            .orElse(null);
-    if (id == null) {
-      return ChangeEffects.getDefaultInstance();
+  /// An author who cannot read the parent learns only what the commit would reveal.
+  private Verdict ofNewZone(Guards guards, ZoneVersion zone) throws InterruptedException {
+    var parent = new GuardedZones(guards.state(), actor.scope()).parent(zone).orElse(null);
+    if (parent == null) {
+      return Verdict.NONE;
     }
+    if (actor.scope().readable(context.clusterSettings(), actor.apiKey()).test(parent)
+        && ZoneVisibility.ofCaller(context).test(parent)) {
+      return inParent(guards, parent, zone);
+    }
+    if (!Protection.of(context.clusterSettings(), parent).hasGuards()) {
+      return Verdict.NONE;
+    }
+    var verdict = inParent(guards, parent, zone);
+    var effects = ChangeEffects.newBuilder();
+    for (var refusal : verdict.effects().getRefusalsList()) {
+      effects
+          .addRefusalsBuilder()
+          .setGuard(refusal.getGuard())
+          .setReason(GuardedZones.HIDDEN_REFUSAL)
+          .setRemedy("ask an owner to create the zone");
+    }
+    return new Verdict(
+        effects.build(), verdict.warning().isEmpty() ? "" : GuardedZones.HIDDEN_WARNING);
+  }
+
+  /// A new zone replaces answers of its parent, which is copied from another node if it has guards.
+  private Verdict inParent(Guards guards, ZoneId id, ZoneVersion zone) throws InterruptedException {
     try (var parent = guards.state().leaseInAnyGroup(id).orElse(null)) {
       if (parent != null) {
         return analyze(guards, parent.get(), Optional.of(zone), Optional.empty());
@@ -147,12 +183,13 @@ public final class EffectPreview {
     }
   }
 
-  private static ChangeEffects unknown(ZoneId zone) {
-    return ChangeEffects.newBuilder().addAllNotes(ChangeImpact.unknown(zone).limits()).build();
+  private static Verdict unknown(ZoneId zone) {
+    return new Verdict(
+        ChangeEffects.newBuilder().addAllNotes(ChangeImpact.unknown(zone).limits()).build(), "");
   }
 
   /// @param edit empty to compare the whole versions
-  private ChangeEffects analyze(
+  private Verdict analyze(
       Guards guards,
       ZoneVersion before,
       Optional<ZoneVersion> after,
@@ -170,7 +207,7 @@ public final class EffectPreview {
     return assess(state, check, edit.map(analysis::ofEdit).orElseGet(analysis::ofWholeZone));
   }
 
-  private ChangeEffects assess(GroupContents state, GuardCheck check, ChangeImpact analysis)
+  private Verdict assess(GroupContents state, GuardCheck check, ChangeImpact analysis)
       throws InterruptedException {
     var zone = check.protection().zone();
     var statistics = new AnswerUsage(context, zone);
@@ -183,9 +220,10 @@ public final class EffectPreview {
     byRRset.putAll(assessment.usage().byRRset());
     var usage = new GuardServices.Usage(byRRset, assessment.usage().missingNodes());
     var visible = statistics.visibleTo(actor, usage);
+    boolean isGuarded = new GuardedZones(state, actor.scope()).areEnforced(check.protection());
     var effects =
         ChangeEffects.newBuilder()
-            .addAllRefusals(check.refusals(impact, usage))
+            .addAllRefusals(isGuarded ? check.refusals(impact, usage) : List.of())
             .setMore(all.size() > LISTED_MAX)
             .setLostAnswers(impact.losses().size())
             .addAllNotes(impact.limits());
@@ -212,12 +250,14 @@ public final class EffectPreview {
             effect
                 .setCachedSeconds(cached.applyAsInt(effect.build()))
                 .setText(EffectText.of(effect.build(), context.clock().millis())));
-    return effects
-        .setCachedSeconds(
-            all.stream()
-                .mapToInt(cached)
-                .reduce(effects.getMore() ? impact.cachedSeconds() : 0, Math::max))
-        .build();
+    effects.setCachedSeconds(
+        all.stream()
+            .mapToInt(cached)
+            .reduce(effects.getMore() ? impact.cachedSeconds() : 0, Math::max));
+    // The leader requests statistics only for the open questions of the guards.
+    var consulted = check.openQuestions(impact).isEmpty() ? Assessment.NONE : assessment;
+    boolean passes = isGuarded && effects.getRefusalsCount() == 0;
+    return new Verdict(effects.build(), passes ? check.warning(impact, consulted.usage()) : "");
   }
 
   private static Set<RRsetKey> usageKeys(List<AnswerEffect> effects) {

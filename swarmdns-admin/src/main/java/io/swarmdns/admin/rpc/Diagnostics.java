@@ -34,6 +34,11 @@ public final class Diagnostics {
     return of(code, message).toBuilder().setZone(zone.toString());
   }
 
+  /// Returns the warning of a guard that allows a change.
+  public static TextProblem ofGuard(String zone, String message) {
+    return of("guard", message).toBuilder().setZone(zone).build();
+  }
+
   /// Returns the code for a constant, such as `no-such-zone`.
   public static String code(Enum<?> kind) {
     return kind.name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -4,6 +4,7 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Diagnostics;
 import io.swarmdns.admin.zone.GroupHandlers;
+import io.swarmdns.admin.zone.edit.ChangeWarnings;
 import io.swarmdns.admin.zone.edit.EditPlan;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.timed.NewTimedChange;
@@ -61,6 +62,7 @@ final class TimedEdit {
             .plan(
                 actor,
                 request.getEdit(),
+                ChangeWarnings.Input.RECORDS,
                 (before, after, all) ->
                     rrsets.addAll(
                         new TimedRRsets(before, after, operations.replacedRRsets())

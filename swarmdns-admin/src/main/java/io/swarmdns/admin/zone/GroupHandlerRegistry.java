@@ -15,6 +15,8 @@ import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.peer.channel.ResponseStream;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EditRequest;
+import io.swarmdns.proto.PlanPiece;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -94,6 +96,17 @@ public final class GroupHandlerRegistry {
       }
     } catch (RuntimeException e) {
       EditReplies.fail(responses, CallExecutor.status(e));
+    }
+  }
+
+  /// Previews an edit in the placement group of the current call. Blocks.
+  public void planEdit(Actor actor, EditRequest request, ResponseStream<PlanPiece> responses)
+      throws IOException, InterruptedException {
+    var handlers = current();
+    if (UndeleteHandler.isUndelete(request.getChangeset())) {
+      handlers.undelete().plan(actor, request, responses);
+    } else {
+      handlers.plans().planEdit(actor, request, responses);
     }
   }
 

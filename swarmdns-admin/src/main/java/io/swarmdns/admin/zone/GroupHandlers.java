@@ -4,8 +4,8 @@ import io.swarmdns.admin.lookup.NameLookups;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.admin.zone.edit.EditHandler;
+import io.swarmdns.admin.zone.edit.ImportPlanHandler;
 import io.swarmdns.admin.zone.edit.PlanHandler;
-import io.swarmdns.admin.zone.edit.ViewWarnings;
 import io.swarmdns.admin.zone.export.ExportHandler;
 import io.swarmdns.admin.zone.history.HistoryHandler;
 import io.swarmdns.admin.zone.history.UndeleteHandler;
@@ -23,6 +23,7 @@ public record GroupHandlers(
     ExportHandler export,
     EditHandler edits,
     PlanHandler plans,
+    ImportPlanHandler importPlans,
     UndeleteHandler undelete,
     ZoneImport imports) {
   /// @param calls runs the edits that require blocking steps
@@ -39,7 +40,8 @@ public record GroupHandlers(
         new HistoryHandler(group.store(), group.state(), context.locator(), context, lookups),
         new ExportHandler(group.store(), group.state(), context.locator()),
         edits,
-        new PlanHandler(group, context::clusterSettings, new ViewWarnings(context), lookups),
+        new PlanHandler(edits),
+        new ImportPlanHandler(edits),
         new UndeleteHandler(group, imports, edits, context.timer()),
         imports);
   }

@@ -116,9 +116,11 @@ class HarmfulChangesTest {
     company.ctl(0, "api-key create lab --zone lab.a.test");
     company.command.caller = new Caller.KeyHolder("lab");
     try {
-      var refusal = company.ctl(3, "zone create lab.a.test --ns ns.example.");
-      assertMentions(refusal, "a zone that you cannot read");
-      assertFalse(refusal.contains("host.lab"), refusal);
+      for (var option : List.of(" --dry-run", "")) {
+        var refusal = company.ctl(3, "zone create lab.a.test --ns ns.example." + option);
+        assertMentions(refusal, "a zone that you cannot read");
+        assertFalse(refusal.contains("host.lab"), refusal);
+      }
     } finally {
       company.command.caller = new Caller.LocalOwner();
     }

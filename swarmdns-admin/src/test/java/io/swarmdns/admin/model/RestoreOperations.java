@@ -78,7 +78,7 @@ final class RestoreOperations {
       step.submit(
           as,
           () ->
-              step.at.importStream(
+              step.sendStream(
                   step.at.header(as).setRestoreKeys(as.equals(id)).setGroup(zone.group), stream));
     }
   }

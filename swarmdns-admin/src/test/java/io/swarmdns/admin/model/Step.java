@@ -4,6 +4,7 @@ import static io.swarmdns.admin.model.ModelCluster.parse;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.TestNode;
@@ -185,9 +186,8 @@ final class Step {
         .getChangesetBuilder()
         .setRequestId(at.requestId())
         .addZones(parse(ZoneEdit.class, edit).toBuilder().setOrigin(id));
-    preview = List.of();
+    preview = all(at.admin().planEdit(request.build()));
     if (edit.startsWith("operations") || edit.startsWith("roll_back") || edit.startsWith("undo")) {
-      preview = all(at.admin().planEdit(request.build()));
       predict(id, preview);
     }
     replies = all(at.admin().edit(request.build()));
@@ -205,16 +205,23 @@ final class Step {
   }
 
   EditProgress commitImport(ImportHeader.Builder header, String text) throws Exception {
-    replies = at.importText(header.setRequestId(at.requestId()).setReportWarnings(true), text);
+    replies =
+        at.importWithProgress(header.setRequestId(at.requestId()).setReportWarnings(true), text);
     return outcome();
   }
 
-  /// The warnings follow the outcome.
+  /// Previews the restore of a zone stream, and sends it with a new request ID.
+  EditProgress sendStream(ImportHeader.Builder header, ByteString stream) throws Exception {
+    preview = at.planStream(header, stream);
+    replies = at.streamReplies(header.setRequestId(at.requestId()).setReportWarnings(true), stream);
+    return outcome();
+  }
+
+  /// Returns the outcome of the last change, after comparing it with the preview.
   private EditProgress outcome() {
-    return replies.reversed().stream()
-        .filter(reply -> !reply.hasImporting())
-        .findFirst()
-        .orElseThrow();
+    var comparison = new PreviewComparison(preview, replies);
+    comparison.check();
+    return comparison.outcome();
   }
 
   private static <T> List<T> all(Iterator<T> messages) {

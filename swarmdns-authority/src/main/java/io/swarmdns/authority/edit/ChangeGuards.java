@@ -54,9 +54,6 @@ final class ChangeGuards {
   /// A further round is needed only after a concurrent change of related names.
   private static final int ROUNDS_MAX = 8;
 
-  private static final String HIDDEN_PARENT =
-      "the new zone would hide protected records of a zone that you cannot read (an owner can see them in swarmctl status)";
-
   private final GroupContents state;
   private final InstantSource clock;
   private final OwnerLookup lookup;
@@ -101,10 +98,8 @@ final class ChangeGuards {
       var protection =
           guardedZone(request, result)
               .map(zone -> Protection.of(state.clusterSettings(), zone))
-              .filter(Protection::hasGuards);
-      if (protection.isEmpty()
-          || proposal.derivedZones().contains(result.zone())
-          || state.isFromFile(protection.get().zone())) {
+              .filter(new GuardedZones(state, request.scope())::areEnforced);
+      if (protection.isEmpty() || proposal.derivedZones().contains(result.zone())) {
         continue;
       }
       var earlier = proposed.getOrDefault(result.zone(), state.recentDeletions(result.zone()));
@@ -125,13 +120,10 @@ final class ChangeGuards {
     return round.decide();
   }
 
-  /// A new zone is judged by the guards of its parent, whose answers it replaces.
   private Optional<ZoneId> guardedZone(EditRequest request, InView<ZoneResult> result) {
     if (result.value() instanceof ZoneResult.Replaced created && created.predecessor() == null) {
       proposed.remove(result.zone());
-      return ImpactAnalysis.parent(state, created.version())
-          .filter(parent ->
-              !state.clusterSettings().isPrivate(parent) || request.scope().allowsPrivate(parent));
+      return new GuardedZones(state, request.scope()).parent(created.version());
     }
     return Optional.of(result.zone());
   }
@@ -274,7 +266,7 @@ final class ChangeGuards {
             pauses.apply(request.author(), check, impact, refusals(zone, check, impact))) {
           // The remedy is part of the message, because logs and alerts omit the advice.
           var text = "%s (%s)".formatted(refusal.getReason(), refusal.getRemedy());
-          var shown = judgesHiddenParent(zone, check) ? HIDDEN_PARENT : text;
+          var shown = judgesHiddenParent(zone, check) ? GuardedZones.HIDDEN_REFUSAL : text;
           refused
               .setOrigin(zone.toString())
               .addProblemsBuilder()
@@ -328,8 +320,7 @@ final class ChangeGuards {
           if (!result.getWarning().isEmpty()) {
             LOG.warn("zone {}, change by {}: {}", zone, request.author(), result.getWarning());
             if (judgesHiddenParent(zone, check)) {
-              result.setWarning(
-                  "the guards of the parent zone have a warning, which the leader logs");
+              result.setWarning(GuardedZones.HIDDEN_WARNING);
             }
           }
           resolveAlerts(check);

@@ -84,20 +84,6 @@ public final class ChangesetParser {
     this.serialAfter = serialAfter;
   }
 
-  /// Parses a changeset that this node has received from a client, without its overrides.
-  ///
-  /// @param author the client's authenticated identity
-  public EditRequest parse(Changeset changeset, String author, ZoneScope scope)
-      throws ChangesetRefused {
-    check(changeset);
-    var request =
-        SubmitRequest.newBuilder()
-            .setChangeset(changeset.toBuilder().clearOverride())
-            .setAuthor(author)
-            .build();
-    return request(request, scope, preconditions(changeset), zones(changeset));
-  }
-
   /// Parses a request that was submitted to the leader. If the request carries an UPDATE message, a
   /// zone difference or a signing request, the request's changeset contains only the zone's name
   /// and no operations.

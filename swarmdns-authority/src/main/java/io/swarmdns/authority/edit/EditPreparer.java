@@ -5,7 +5,6 @@ import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.FinishedChangeset;
-import io.swarmdns.proto.Refused;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.store.Proposal;
 import io.swarmdns.zone.store.Refusal;
@@ -26,7 +25,7 @@ final class EditPreparer {
   private final RequestTranslator translator;
   private final ChangeGuards guards;
   private final InstantSource clock;
-  private final int bodyBytesMax;
+  private final ProposalChecks checks;
 
   sealed interface Result {}
 
@@ -54,7 +53,7 @@ final class EditPreparer {
     this.state = state;
     this.proposedVersions = proposedVersions;
     this.clock = clock;
-    this.bodyBytesMax = bodyBytesMax;
+    checks = new ProposalChecks(state, bodyBytesMax);
     translator = new RequestTranslator(state);
     guards = new ChangeGuards(state, clock);
   }
@@ -102,23 +101,19 @@ final class EditPreparer {
     Result result = null;
     var pending = proposal;
     try {
-      var refused =
-          new PrivacyRules(state)
-              .rejection(request, proposal)
-              .or(new AliasChecks(state, request, proposal)::rejection);
+      var refused = checks.rejection(request, proposal);
       if (refused.isPresent()) {
         return new Invalid(new EditOutcome.Rejected(refused.get()));
       }
       var changeset = translator.toLogMessage(request, proposal);
-      var tooLarge = checkSize(changeset);
-      if (tooLarge.isPresent() && !proposal.derivedZones().isEmpty()) {
+      var tooLarge = checks.sizeRejectionWithoutOverlays(changeset);
+      if (tooLarge.isPresent()) {
+        return new Invalid(new EditOutcome.Rejected(tooLarge.get()));
+      }
+      if (!checks.fits(changeset)) {
         // The overlays follow in later log entries.
         pending = proposedVersions.withoutDerivedSteps(proposal);
         changeset = translator.toLogMessage(request, pending);
-        tooLarge = checkSize(changeset);
-      }
-      if (tooLarge.isPresent()) {
-        return new Invalid(tooLarge.get());
       }
       result =
           switch (guards.judge(request, pending, evidence)) {
@@ -159,15 +154,6 @@ final class EditPreparer {
   /// Returns a rejection if the message is so large that it might not fit into a partly filled log
   /// entry.
   Optional<EditOutcome> checkSize(MessageLite body) {
-    if (body.getSerializedSize() <= bodyBytesMax) {
-      return Optional.empty();
-    }
-    var problem =
-        "the change has "
-            + body.getSerializedSize()
-            + " bytes including the data that it replaces, but the limit is "
-            + bodyBytesMax
-            + ": split the change, or import the zone";
-    return Optional.of(EditOutcome.rejected(Refused.Kind.TOO_LARGE, problem));
+    return checks.sizeRejection(body).map(EditOutcome.Rejected::new);
   }
 }

@@ -130,8 +130,8 @@ public final class Editor {
     this.clock = clock;
     this.leadershipIds = leadershipIds;
     this.level = level;
-    batchBytesMax = log.entryBytesMax() / 2;
-    preparer = new EditPreparer(state, proposedVersions, clock, batchBytesMax - ENTRY_OVERHEAD);
+    batchBytesMax = batchBytesMax(log);
+    preparer = new EditPreparer(state, proposedVersions, clock, bodyBytesMax(log));
     queue = new EditQueue(state, this::admit, () -> runSerially(this::work));
     rejections = new RejectionQueue(queue, log);
     state.subscribe((_, results) -> queue.finishApplied(results));
@@ -147,6 +147,15 @@ public final class Editor {
             runSerially(Editor.this::end);
           }
         });
+  }
+
+  private static int batchBytesMax(ReplicatedLog log) {
+    return log.entryBytesMax() / 2;
+  }
+
+  /// The size limit for one changeset, settings change or upload part.
+  static int bodyBytesMax(ReplicatedLog log) {
+    return batchBytesMax(log) - ENTRY_OVERHEAD;
   }
 
   /// The maximum size of an upload part: the size limit of a batch, less the fields that enclose

@@ -28,6 +28,17 @@ public record ZoneCompletion(GroupState state, SubmitRequest request) {
         this::hasUnexpectedKeys,
         Refused.Kind.MOVING,
         "the DNSSEC keys of a deleted zone of this name are being reassigned: retry in a moment");
+    var completed = withoutSigning(edit).withVersions(state::signed);
+    refuseIf(
+        completed,
+        zone -> request.getFromBackup() && !zone.isSigned() && state.isSignedHere(zone.keyOwner()),
+        Refused.Kind.INVALID,
+        "the restored zone cannot be signed, because the HSM failed; see swarmctl status");
+    return completed;
+  }
+
+  /// Like [#complete], without the steps that depend on DNSSEC keys. Works on any node.
+  EditRequest withoutSigning(EditRequest edit) throws ChangesetRefused {
     refuseIf(
         edit,
         this::dropsTimedChanges,
@@ -39,13 +50,7 @@ public record ZoneCompletion(GroupState state, SubmitRequest request) {
             .markWholeZones(request, edit)
             .withVersions(this::withKeptNotes)
             .withVersions(zone -> AutomaticChanges.carryOver(state, request, zone, reach));
-    completed = new OverlayRequests(state).complete(request, completed).withVersions(state::signed);
-    refuseIf(
-        completed,
-        zone -> request.getFromBackup() && !zone.isSigned() && state.isSignedHere(zone.keyOwner()),
-        Refused.Kind.INVALID,
-        "the restored zone cannot be signed, because the HSM failed; see swarmctl status");
-    return completed;
+    return new OverlayRequests(state).complete(request, completed);
   }
 
   /// A zone from another placement group or from the signer is stored unchanged.

@@ -9,7 +9,9 @@ import io.swarmdns.zone.store.Soa;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 
 /// Identifies the changes that an import makes to an existing zone. Changes by other writers affect
@@ -17,26 +19,45 @@ import java.util.TreeSet;
 public final class ImportDigest {
   private static final int BYTES = 16;
 
+  private final MessageDigest digest = sha256();
+
+  /// Only the records arrive in canonical order.
+  private final Set<ByteString> notes =
+      new TreeSet<>(ByteString.unsignedLexicographicalComparator());
+
   private ImportDigest() {}
 
   public static ByteString of(ImportBase base, ZoneVersion text) {
-
-    // Only the records arrive in canonical order.
-    var notes = new TreeSet<>(ByteString.unsignedLexicographicalComparator());
-    var digest = sha256();
+    var digest = new ImportDigest();
     base.compare(
         text,
         change -> {
-          if (Soa.isOfSerialAlone(change) || base.isInherited(change, text)) {
-            return true;
-          }
-          if (NoteKind.isNote(change.type())) {
-            notes.add(encode(change));
-          } else {
-            digest.update(encode(change).asReadOnlyByteBuffer());
+          if (!base.isInherited(change, text)) {
+            digest.add(change);
           }
           return true;
         });
+    return digest.finish();
+  }
+
+  /// Returns the digest of an import that makes the same changes as an edit.
+  public static ByteString ofEdit(List<RRsetChange> changes) {
+    var digest = new ImportDigest();
+    changes.stream()
+        .sorted(Comparator.comparing(RRsetChange::owner).thenComparingInt(RRsetChange::type))
+        .forEach(digest::add);
+    return digest.finish();
+  }
+
+  private void add(RRsetChange change) {
+    if (NoteKind.isNote(change.type())) {
+      notes.add(encode(change));
+    } else if (!Soa.isOfSerialAlone(change)) {
+      digest.update(encode(change).asReadOnlyByteBuffer());
+    }
+  }
+
+  private ByteString finish() {
     notes.forEach(note -> digest.update(note.asReadOnlyByteBuffer()));
     return ByteString.copyFrom(digest.digest(), 0, BYTES);
   }

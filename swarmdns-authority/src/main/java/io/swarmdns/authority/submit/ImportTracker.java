@@ -54,6 +54,11 @@ public final class ImportTracker {
     warnings = Stream.concat(lasting.stream(), adjustment.apply(ofRecords).stream()).toList();
   }
 
+  /// Adds a warning to those of the current attempt.
+  void addRecordWarning(TextProblem problem) {
+    warnings = Stream.concat(warnings.stream(), Stream.of(problem)).toList();
+  }
+
   /// Adds a warning that applies to every attempt to load the text.
   public void addLastingWarning(TextProblem problem) {
     lasting.add(problem);
@@ -62,6 +67,10 @@ public final class ImportTracker {
   /// Lets the source of a generated text adapt the warnings that loading the text will produce.
   public void adjustWarnings(UnaryOperator<List<TextProblem>> function) {
     adjustment = function;
+  }
+
+  public boolean hasWarnings() {
+    return !warning.isEmpty() || !warnings.isEmpty();
   }
 
   public List<TextProblem> warnings() {

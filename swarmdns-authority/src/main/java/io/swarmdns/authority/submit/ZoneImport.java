@@ -5,13 +5,9 @@ import io.swarmdns.authority.restore.RecoverySerials;
 import io.swarmdns.authority.state.AutomaticChanges;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.Changeset;
-import io.swarmdns.proto.HistoryRecord.Source;
 import io.swarmdns.proto.ImportHeader;
-import io.swarmdns.proto.Precondition;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SubmitRequest;
-import io.swarmdns.proto.ZoneEdit;
-import io.swarmdns.proto.ZoneText;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NoteKind;
@@ -133,12 +129,8 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
   }
 
   private EditOutcome attempt(Job job, ImportBase base) throws IOException, InterruptedException {
-    var rejection =
-        base.rejection(job.header())
-            .or(() ->
-                isLostReadOnly(job)
-                    ? Optional.empty()
-                    : ZoneFileRules.rejection(group.state(), job.zone(), job.fileAt()));
+    var requests = new ImportRequests(group, job, base);
+    var rejection = base.rejection(job.header()).or(requests::sourceRejection);
     if (rejection.isPresent()) {
       return unlessRepeated(job, rejection.get());
     }
@@ -146,21 +138,19 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
       if (loaded.refused().isPresent()) {
         return new EditOutcome.Rejected(loaded.refused().get());
       }
-      var expected = job.header().getExpectedDigest();
-      if (!expected.isEmpty()
-          && (base.isNew() || !expected.equals(ImportDigest.of(base, loaded.version())))) {
-        return unlessRepeated(
-            job,
-            Refusals.of(
-                Refused.Kind.SERIAL,
-                job.zone(),
-                "the zone has changed since the preview, so the import would make other changes",
-                "repeat the command"));
+      var outdated = requests.digestRejection(loaded);
+      if (outdated.isPresent()) {
+        return unlessRepeated(job, outdated.get());
       }
-      if (base.isNew()) {
-        return create(job, base, loaded);
+      if (!base.isNew() && requests.isLostReadOnly()) {
+        return completeLost(requests, loaded);
       }
-      return isLostReadOnly(job) ? completeLost(job, base, loaded) : change(job, base, loaded);
+      return switch (requests.prepare(loaded)) {
+        case ImportRequests.Rejected(var refused) -> new EditOutcome.Rejected(refused);
+        case ImportRequests.Unchanged _ -> unchanged();
+        case ImportRequests.Creation(var upload) -> create(job, base, loaded, upload);
+        case ImportRequests.Change change -> change(job, base, loaded, change);
+      };
     }
   }
 
@@ -171,18 +161,11 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
     return earlierOutcome(job).orElse(new EditOutcome.Rejected(rejection));
   }
 
-  /// Whether the job restores a lost secondary zone or produced catalog.
-  private boolean isLostReadOnly(Job job) {
-    return job.header().getLost()
-        && (group.state().primarySource(job.zone()).isPresent()
-            || group.state().isOfferedCatalog(job.zone()));
-  }
-
   /// Keeps the newer content of a lost zone that has already been transferred or produced again.
   /// Only the notes and the serial come from the backup.
-  private EditOutcome completeLost(Job job, ImportBase base, LoadedZoneText loaded)
+  private EditOutcome completeLost(ImportRequests requests, LoadedZoneText loaded)
       throws InterruptedException {
-    var current = base.version().orElseThrow();
+    var current = requests.base().version().orElseThrow();
     var changes = new ArrayList<RRsetChange>();
     SavedZone.noteChanges(current.notes(), loaded.version().notes())
         .filter(note ->
@@ -193,11 +176,8 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
     if (RecoverySerials.controlsSerial(group.state().clusterSettings(), current)) {
       changes.add(Soa.change(current, loaded.serial()).orElseThrow());
     }
-    var zone = ZoneEdit.newBuilder().setOrigin(job.zone().toString());
     if (changes.stream().allMatch(Soa::isOfSerialAlone)) {
-      var edit =
-          submission(job, unmoved(job, base), zone)
-              .addAllDifference(ZoneMessages.message(changes).getChangesList());
+      var edit = requests.difference(ZoneMessages.message(changes));
       return changes.isEmpty()
           ? unchanged()
           : Submissions.await(group.leader().submit(edit.build()));
@@ -205,38 +185,27 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
     // Unlike a difference, a whole zone can keep the serial of the primary server.
     var completed = SavedZone.editedCopy(current, changes, group.state().hasher());
     try {
-      return send(
-          job,
-          submission(job, unmoved(job, base), zone.setReplace(ZoneText.getDefaultInstance())),
-          completed);
+      return send(requests.job(), requests.replacement(), completed);
     } finally {
       completed.release();
     }
-  }
-
-  private static Precondition.Builder unmoved(Job job, ImportBase base) {
-    return Precondition.newBuilder().setOrigin(job.zone().toString()).setSerialIs(base.serial());
   }
 
   private EditOutcome unchanged() {
     return new EditOutcome.Committed(group.state().position().index(), List.of(), false);
   }
 
-  private EditOutcome create(Job job, ImportBase base, LoadedZoneText loaded)
+  private EditOutcome create(Job job, ImportBase base, LoadedZoneText loaded, SubmitRequest upload)
       throws InterruptedException {
-    var zone = ZoneEdit.newBuilder().setOrigin(job.zone().toString());
-    var absent = Precondition.newBuilder().setOrigin(job.zone().toString()).setZoneExists(false);
-    zone.setCreate(ZoneText.getDefaultInstance()).setPrivate(base.createsPrivate(loaded.version()));
-    var submission = submission(job, absent, zone).setRestoresKeys(base.restoresKeys());
     if (base.restoresKeys()) {
-      var refused = names.lifetimes().prepareRestore(submission.getAuthor(), job.zone());
+      var refused = names.lifetimes().prepareRestore(upload.getAuthor(), job.zone());
       if (refused.isPresent()) {
         return new EditOutcome.Rejected(refused.get());
       }
     }
     // A lagging node might learn of a deletion in another group only while it reserves the name.
     return names.withNames(
-        submission.build(),
+        upload,
         () ->
             base.hasMissedDeletion()
                 ? EditOutcome.rejected(
@@ -244,7 +213,7 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
                     job.zone(),
                     "a zone of this name was deleted during the import",
                     "retry")
-                : sendNew(job, submission, loaded));
+                : sendNew(job, upload.toBuilder(), loaded));
   }
 
   private EditOutcome sendNew(Job job, SubmitRequest.Builder edit, LoadedZoneText loaded)
@@ -258,59 +227,22 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
         : send(job, edit, loaded.version());
   }
 
-  private EditOutcome change(Job job, ImportBase base, LoadedZoneText loaded)
+  private EditOutcome change(
+      Job job, ImportBase base, LoadedZoneText loaded, ImportRequests.Change change)
       throws InterruptedException {
-    var changes =
-        ImportDiff.between(base, loaded.version(), group.state().thresholds().differingRRsets());
-    if (changes.isPresent()
-        && changes.get().stream().allMatch(each -> isNoOp(each, loaded))
-        && !base.changesMarks(loaded.version())) {
-      return unchanged();
-    }
-    if (job.header().getLost()) {
-      return EditOutcome.rejected(
-          Refused.Kind.INVALID,
-          job.zone(),
-          "the lost zone exists again, and may be newer than the backup",
-          "to restore the backup anyway, delete the zone first");
-    }
-    var broken = loaded.brokenSignature(base);
-    if (broken.isPresent()) {
-      return new EditOutcome.Rejected(broken.get());
-    }
-    var zone = ZoneEdit.newBuilder().setOrigin(job.zone().toString());
-    var unmoved = unmoved(job, base);
+    var edit = change.upload().toBuilder();
     if (base.becomesPrivate(loaded.version())) {
-      var outcome =
-          names.privacy().makePrivate(submission(job, unmoved, zone).getAuthor(), job.zone());
+      var outcome = names.privacy().makePrivate(edit.getAuthor(), job.zone());
       if (!(outcome instanceof EditOutcome.Committed)) {
         return outcome;
       }
     }
-    var difference =
-        changes
-            .filter(all ->
-                base.yieldsUpdateMarks(all, loaded.version())
-                    && base.version().orElseThrow().isOverlay() == loaded.version().isOverlay())
-            .flatMap(ImportDiff::message);
-    if (difference.isPresent()) {
-      var edit = submission(job, unmoved, zone).addAllDifference(difference.get().getChangesList());
-      // The leader may have to raise the serial, which an external signature would not survive.
-      edit.setToleratesOtherNames(
-          !job.header().getExpectedDigest().isEmpty()
-              && !job.header().hasExpectedSerial()
-              && (base.isSignedHere() || !loaded.version().isSigned()));
-      if (changes.orElseThrow().stream().allMatch(Soa::isOfSerialAlone)) {
-        // The leader would reject the edit of an overlay, because it changes no override.
-        edit.clearWithOverrides();
-      }
-      var outcome = Submissions.await(group.leader().submit(edit.build()));
+    if (change.difference().isPresent()) {
+      var outcome = Submissions.await(group.leader().submit(change.difference().get()));
       if (!outcome.isTooLarge()) { // The leader may have added signatures or derived data.
         return outcome;
       }
     }
-    zone.setReplace(ZoneText.getDefaultInstance());
-    var edit = submission(job, unmoved, zone);
     var outcome = send(job, edit, loaded.version());
     if (outcome instanceof EditOutcome.Committed && loaded.version().isPrivate()) {
       // A new overlay inherits the privacy of its base. After a failure, OrphanCleaner adds the
@@ -318,39 +250,6 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
       var _ = names.privacy().addSetting(edit.getAuthor(), job.zone());
     }
     return outcome;
-  }
-
-  /// Whether the change leaves the zone's data unchanged: it only assigns a serial, or sets the
-  /// same RRset again to preserve signatures.
-  private static boolean isNoOp(RRsetChange change, LoadedZoneText loaded) {
-    return loaded.isSerialOnly(change)
-        || (change.before() != null && change.before().equals(change.after()));
-  }
-
-  private SubmitRequest.Builder submission(
-      Job job, Precondition.Builder precondition, ZoneEdit.Builder zone) {
-    var request =
-        job.author()
-            .submission(
-                Changeset.newBuilder()
-                    .setRequestId(job.header().getRequestId())
-                    .setMadeMillis(job.header().getMadeMillis())
-                    .setComment(job.header().getComment())
-                    .addAllOverride(job.header().getOverrideList())
-                    .addPreconditions(precondition)
-                    .addZones(zone)
-                    .build())
-            .setFileAt(job.fileAt())
-            .setFromBackup(job.header().getZoneStream())
-            .setWithOverrides(ImportBase.sendsOverrides(group.state()))
-            .setLost(job.header().getLost());
-    if (job.header().hasJudgedSerial()) {
-      request.setJudgedSerial(job.header().getJudgedSerial());
-    }
-    // After a change from this source, the next refresh does not rely on the recorded serial.
-    return isLostReadOnly(job)
-        ? request.setFromPrimary(true).setAuthor(RecoverySerials.AUTHOR).setSource(Source.RECOVERY)
-        : request;
   }
 
   private EditOutcome send(Job job, SubmitRequest.Builder edit, ZoneVersion content)

@@ -87,7 +87,7 @@ final class SingleNodeGroup {
         leader,
         new LiveWaits("", board, Map::of),
         board,
-        new EditPreview(parser, state, store),
+        new EditPreview(parser, state, store, log),
         () -> false,
         Optional::empty,
         () -> false);

@@ -254,7 +254,7 @@ final class EditorTest {
             .setRequestId(request)
             .setMadeMillis(made.toEpochMilli())
             .addZones(ZoneEdit.newBuilder().setOrigin(ZONE).setOperations(operations));
-    return editor.submit(parser.parse(changeset.build(), "alice", ZoneScope.ALL));
+    return editor.submit(parser.parse(byAlice(changeset)));
   }
 
   private void assertExpired(CompletableFuture<EditOutcome> outcome) {
@@ -411,7 +411,7 @@ final class EditorTest {
         Changeset.newBuilder()
             .setRequestId(requestId())
             .addZones(creation().setOrigin("other.example."));
-    var _ = editor.submit(parser.parse(other.build(), "alice", ZoneScope.ALL));
+    var _ = editor.submit(parser.parse(byAlice(other)));
     var copy = forwardedCopy(requestId(), state.visibleIndex());
     assertEquals(1, log.inFlight.size(), "entries in flight");
     assertEquals(Refused.Kind.PRECONDITION, refusal(copy));
@@ -484,13 +484,11 @@ final class EditorTest {
     var failing =
         editor.submit(
             parser.parse(
-                Changeset.newBuilder()
-                    .setRequestId(requestId())
-                    .addZones(anotherAddress().setOrigin(ZONE))
-                    .addZones(creation().setOrigin(BROKEN.toString()))
-                    .build(),
-                "alice",
-                ZoneScope.ALL));
+                byAlice(
+                    Changeset.newBuilder()
+                        .setRequestId(requestId())
+                        .addZones(anotherAddress().setOrigin(ZONE))
+                        .addZones(creation().setOrigin(BROKEN.toString())))));
     var last = setAddress(requestId(), "192.0.2.3", now);
     breakTheMiddleEdit.run();
     assertCommitted(settings);
@@ -586,5 +584,13 @@ final class EditorTest {
     assertCommitted(setAddress(requestId(), "192.0.2.1", now));
     detector.check();
     assertFalse(detector.isStalled());
+  }
+
+  private static SubmitRequest byAlice(Changeset.Builder changeset) {
+    return SubmitRequest.newBuilder()
+        .setChangeset(changeset)
+        .setAuthor("alice")
+        .setAllZonesAllowed(true)
+        .build();
   }
 }

@@ -91,7 +91,7 @@ final class NodeTransfers {
             leader,
             waits,
             board,
-            new EditPreview(parser, state, store),
+            new EditPreview(parser, state, store, log),
             () -> false,
             Optional::empty,
             () -> false);

@@ -285,7 +285,7 @@ public final class GroupReplica implements AutoCloseable {
 
   /// Returns the components of the group that the admin and DNS services need.
   GroupContext context(LiveWaits waits) {
-    var preview = new EditPreview(parser, state, store);
+    var preview = new EditPreview(parser, state, store, log());
     return new GroupContext(
         number,
         store,

@@ -17,6 +17,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
@@ -387,11 +388,33 @@ public final class ZoneStore {
       List<InView<ZoneChange>> changes,
       List<InView<Precondition>> preconditions,
       Function<Proposed, T> reader) {
+    return dryRun(changes, preconditions, _ -> {}, reader);
+  }
+
+  /// Like [#previewInViews], but the overlays follow their base zones, as they do in a commit.
+  @Internal
+  public <T> T previewWithOverlays(
+      List<InView<ZoneChange>> changes,
+      List<InView<Precondition>> preconditions,
+      Function<Proposed, T> reader) {
+    return dryRun(changes, preconditions, proposer.overlays()::derive, reader);
+  }
+
+  private <T> T dryRun(
+      List<InView<ZoneChange>> changes,
+      List<InView<Precondition>> preconditions,
+      Consumer<List<ZoneStep>> derive,
+      Function<Proposed, T> reader) {
+    Function<List<ZoneStep>, List<ZoneId>> withoutOutdated =
+        steps -> {
+          derive.accept(steps);
+          return List.of();
+        };
     return withDigests(
         changes,
         () -> {
           synchronized (this) {
-            var proposed = proposeDigested(changes, preconditions, _ -> List.of());
+            var proposed = proposeDigested(changes, preconditions, withoutOutdated);
             try {
               return reader.apply(proposed);
             } finally {

@@ -97,6 +97,10 @@ public record BatchItemHandler(
       if (GeneratedZoneText.isRequested(header)) {
         throw Arguments.invalid("a batch cannot copy a zone or change its fields");
       }
+      var edit = item.hasEdit() ? item.getEdit() : item.getPlanEdit();
+      if (UndeleteHandler.isUndelete(edit.getChangeset())) {
+        throw TOO_LARGE.asException();
+      }
       switch (item.getCallCase()) {
         case EDIT -> result.addAllProgress(edit(actor, handlers, item.getEdit()));
         case PLAN_EDIT ->
@@ -127,9 +131,6 @@ public record BatchItemHandler(
 
   private static List<EditProgress> edit(Actor actor, GroupHandlers handlers, EditRequest request)
       throws Exception {
-    if (UndeleteHandler.isUndelete(request.getChangeset())) {
-      throw TOO_LARGE.asException();
-    }
     return BufferedResponses.collect(
         responses -> handlers.edits().editInBulk(actor, request, responses));
   }
@@ -149,7 +150,7 @@ public record BatchItemHandler(
     var outcome = handlers.imports().run(job);
     handlers.edits().warningsAfter(outcome, job.zone()).forEach(tracker::addWarning);
     return BufferedResponses.collect(responses -> {
-      if (!tracker.warning().isEmpty() || !tracker.warnings().isEmpty()) {
+      if (tracker.hasWarnings()) {
         responses.send(EditReplies.of(tracker.message()));
       }
       handlers.edits().sendOutcome(outcome, header, Optional.empty(), responses);
@@ -162,7 +163,7 @@ public record BatchItemHandler(
     var zone = zone(actor, whole);
     var source = source(actor, whole);
     return BufferedResponses.collect(responses ->
-        handlers.plans().planImport(actor, header, zone, source, new ImportTracker(), responses));
+        handlers.importPlans().plan(actor, header, zone, source, new ImportTracker(), responses));
   }
 
   private static ZoneId zone(Actor actor, WholeImport whole) {

@@ -6,6 +6,7 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.CallExecutor;
+import io.swarmdns.admin.rpc.Diagnostics;
 import io.swarmdns.admin.rpc.HistoryAccess;
 import io.swarmdns.admin.rpc.ZoneNotFound;
 import io.swarmdns.authority.edit.EditOutcome;
@@ -14,6 +15,7 @@ import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.submit.ZoneNameRegistry;
 import io.swarmdns.peer.channel.ResponseStream;
+import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.ImportHeader;
@@ -57,12 +59,13 @@ public record EditHandler(
     }
     var submission = submission(actor, request).build();
     if (names.needsReservation(submission)
-        || zones(request, EditHandler::createsZone)
+        || zones(request.getChangeset(), EditHandler::isWholeZone)
             .anyMatch(zone ->
                 new ViewWarnings(context).concerns(zone)
                     || context.parents().missingDelegation(zone).isPresent())
-        || zones(request, ZoneEdit::getRemove).anyMatch(zone -> !zone.isInDefaultView())
-        || !privacyWarnings(request).isEmpty()) {
+        || zones(request.getChangeset(), ZoneEdit::getRemove)
+            .anyMatch(zone -> !zone.isInDefaultView())
+        || !privacyWarnings(request.getChangeset()).isEmpty()) {
       calls.run(responses, () -> submit(submission, request, responses));
       return;
     }
@@ -101,7 +104,7 @@ public record EditHandler(
             .anyMatch(edit -> edit.getCreate().hasSkeleton());
   }
 
-  private Optional<Refused> rejection(EditRequest request) {
+  Optional<Refused> rejection(EditRequest request) {
     var changeset = request.getChangeset();
     return context
         .locator()
@@ -110,19 +113,17 @@ public record EditHandler(
             HistoryAccess.ofCaller(context.clusterSettings()).rejection(group.state(), changeset));
   }
 
-  private static boolean createsZone(ZoneEdit edit) {
-    return edit.hasCreate() || edit.hasOverlay();
+  private static boolean isWholeZone(ZoneEdit edit) {
+    return edit.hasCreate() || edit.hasOverlay() || edit.hasReplace();
   }
 
-  private List<String> privacyWarnings(EditRequest request) {
+  private List<String> privacyWarnings(Changeset changeset) {
     var warning = new PrivateHistoryWarning(group.state(), context.clusterSettings());
-    return request.getChangeset().getZonesList().stream()
-        .flatMap(edit -> warning.of(edit).stream())
-        .toList();
+    return changeset.getZonesList().stream().flatMap(edit -> warning.of(edit).stream()).toList();
   }
 
-  private static Stream<ZoneId> zones(EditRequest request, Predicate<ZoneEdit> isWanted) {
-    return request.getChangeset().getZonesList().stream()
+  private static Stream<ZoneId> zones(Changeset changeset, Predicate<ZoneEdit> isWanted) {
+    return changeset.getZonesList().stream()
         .filter(isWanted)
         .flatMap(zone -> ZoneLocator.parseOrigin(zone.getOrigin()).stream());
   }
@@ -130,13 +131,9 @@ public record EditHandler(
   private void submit(
       SubmitRequest submission, EditRequest request, ResponseStream<EditProgress> responses)
       throws InterruptedException {
-
-    var warnings = new ArrayList<>(names.warnings(submission));
-    warnings.addAll(privacyWarnings(request));
-    zones(request, ZoneEdit::getRemove)
-        .forEach(zone -> warnings.addAll(new ViewWarnings(context).ofDeleting(zone)));
+    var warnings = new ArrayList<>(warningsBefore(submission));
     var outcome = names.submit(submission);
-    for (var zone : zones(request, EditHandler::createsZone).toList()) {
+    for (var zone : zones(request.getChangeset(), EditHandler::isWholeZone).toList()) {
       warnings.addAll(warningsAfter(outcome, zone));
     }
     var warning = String.join("; ", warnings);
@@ -146,10 +143,21 @@ public record EditHandler(
     sendOutcome(outcome, request, responses);
   }
 
+  /// Returns the warnings that depend on the state before an edit.
+  List<String> warningsBefore(SubmitRequest submission) {
+    var warnings = new ArrayList<>(names.warnings(submission));
+    warnings.addAll(privacyWarnings(submission.getChangeset()));
+    zones(submission.getChangeset(), ZoneEdit::getRemove)
+        .forEach(zone -> warnings.addAll(new ViewWarnings(context).ofDeleting(zone)));
+    return warnings;
+  }
+
   /// Returns the warnings about a zone that was just created or imported. Blocks.
   public List<String> warningsAfter(EditOutcome outcome, ZoneId zone) throws InterruptedException {
     var warnings = new ArrayList<String>();
-    if (outcome instanceof EditOutcome.Committed committed) {
+    if (outcome instanceof EditOutcome.Committed committed && committed.zones().isEmpty()) {
+      warnings.addAll(new ViewWarnings(context).ofUnchanged(zone));
+    } else if (outcome instanceof EditOutcome.Committed committed) {
       if (new ViewWarnings(context).concerns(zone)) {
         context.settings(group).awaitApplied(committed.index()); // The checks read the zone.
         warnings.addAll(new ViewWarnings(context).ofContent(zone));
@@ -206,7 +214,8 @@ public record EditHandler(
 
   /// The end of a timed change names its zone outside the changeset, but commits that zone first.
   private static CommitWarnings.Request checked(EditRequest request, EditOutcome outcome) {
-    var named = zones(request, _ -> true).collect(Collectors.toCollection(HashSet::new));
+    var named =
+        zones(request.getChangeset(), _ -> true).collect(Collectors.toCollection(HashSet::new));
     if (outcome instanceof EditOutcome.Committed(_, var zones, _) && named.isEmpty()) {
       zones.stream().limit(1).forEach(zone -> named.add(ZoneId.parse(zone.getOrigin())));
     }
@@ -268,15 +277,7 @@ public record EditHandler(
       EditOutcome.Committed committed, ResponseStream<EditProgress> responses) {
     for (var zone : committed.zones()) {
       if (!zone.getWarning().isEmpty()) {
-        responses.send(
-            EditReplies.of(
-                ImportProgress.newBuilder()
-                    .addWarnings(
-                        TextProblem.newBuilder()
-                            .setCode("guard")
-                            .setZone(zone.getOrigin())
-                            .setMessage(zone.getWarning()))
-                    .build()));
+        sendWarnings(List.of(Diagnostics.ofGuard(zone.getOrigin(), zone.getWarning())), responses);
       }
     }
   }

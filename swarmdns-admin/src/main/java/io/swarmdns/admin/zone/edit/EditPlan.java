@@ -1,7 +1,6 @@
 package io.swarmdns.admin.zone.edit;
 
 import io.swarmdns.peer.channel.ResponseStream;
-import io.swarmdns.proto.ChangeEffects;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.proto.Refused;
@@ -45,8 +44,8 @@ public record EditPlan(Optional<Refused> refused, List<ZonePlan> zones) {
       return summary;
     }
 
-    void complete(ChangeEffects effects) {
-      summary.setEffects(effects).addAllWarnings(ofAliases.get());
+    void addAliasWarnings() {
+      summary.addAllWarnings(ofAliases.get());
     }
   }
 

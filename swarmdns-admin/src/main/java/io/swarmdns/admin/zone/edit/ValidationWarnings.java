@@ -11,6 +11,7 @@ import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.Delegations;
 import io.swarmdns.zone.store.DerivedData;
 import io.swarmdns.zone.store.OwnerLookup;
+import io.swarmdns.zone.store.ZoneVersion;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -22,14 +23,28 @@ public record ValidationWarnings(AdminContext context) {
 
   /// Returns a warning with a remedy if resolvers reject the zone. May query another node.
   public Optional<Problem> of(ZoneId zone) {
-    var parents = context.parents();
     if (zone.isInDefaultView() && !context.served().isPrivate(zone)) {
-      return parents.missingDelegation(zone);
+      return context.parents().missingDelegation(zone);
     }
-    if (isOverlay(zone)) {
-      return Optional.empty(); // An overlay is signed with the keys of its base.
+    // An overlay is signed with the keys of its base.
+    return isOverlay(zone) ? Optional.empty() : ofInternal(zone, keys(zone));
+  }
+
+  /// Returns the warning that [#of] will report once the zone is stored.
+  Optional<Problem> ofProposed(ZoneVersion zone) {
+    var id = zone.id();
+    if (id.isInDefaultView() && !zone.isPrivate()) {
+      return context.parents().missingDelegation(id);
     }
-    var keys = keys(zone);
+    // A preview does not sign the zone.
+    boolean isSignedHere = context.clusterSettings().signedZone(id).isPresent();
+    return zone.isOverlay()
+        ? Optional.empty()
+        : ofInternal(id, isSignedHere ? keys(id) : keys(zone));
+  }
+
+  private Optional<Problem> ofInternal(ZoneId zone, List<byte[]> keys) {
+    var parents = context.parents();
     var lookup = parents.ds(zone, List.of());
     var warning = parents.missingDelegation(zone).or(() -> unmatchedDs(zone, keys, lookup));
     // If the parent's DS records are known, they decide.
@@ -102,12 +117,16 @@ public record ValidationWarnings(AdminContext context) {
   /// Returns the RDATA of a zone's DNSKEY records; empty if this node does not hold the zone.
   private List<byte[]> keys(ZoneId id) {
     try (var zone = context.state().leaseInAnyGroup(id).orElse(null)) {
-      if (zone == null || !zone.get().isSigned()) {
-        return List.of();
-      }
-      var lookup = new OwnerLookup(context.state().hasher());
-      var keys = DerivedData.authored(zone.get(), id.origin(), lookup).get(RrType.DNSKEY);
-      return keys == null ? List.of() : keys.records();
+      return zone == null ? List.of() : keys(zone.get());
     }
+  }
+
+  private List<byte[]> keys(ZoneVersion zone) {
+    if (!zone.isSigned()) {
+      return List.of();
+    }
+    var lookup = new OwnerLookup(context.state().hasher());
+    var keys = DerivedData.authored(zone, zone.origin(), lookup).get(RrType.DNSKEY);
+    return keys == null ? List.of() : keys.records();
   }
 }

@@ -101,24 +101,39 @@ public record ViewWarnings(AdminContext context) {
 
   /// Returns the warnings about a zone that has been created, replaced or made private.
   public List<String> ofContent(ZoneId id) {
-    var own =
-        withZone(
-            id,
-            zone ->
-                Stream.of(records(zone).all(), ofAccess(zone), ofPublicParent(zone))
-                    .flatMap(Function.identity()));
+    var own = withZone(id, this::ofOwnContent);
     return texts(
         visible(
             Stream.of(own, inOverlays(id, RecordWarnings::all), ofParents(id))
                 .flatMap(Function.identity())));
   }
 
-  /// Returns the warnings about the proposed content of a zone.
-  List<TextProblem> ofProposed(ZoneVersion zone) {
+  /// Returns the warnings that [#ofContent] will report once the zone is stored.
+  ///
+  /// @param overlays the zone's overlays after they have followed the change
+  List<TextProblem> ofProposed(ZoneVersion zone, List<ZoneVersion> overlays) {
+    var ofOverlays = overlays.stream().flatMap(overlay -> records(overlay).all());
+    var ofParents = zone.isPrivate() ? inPublicParents(zone.id()) : Stream.<Problem>empty();
+    return problems(
+        Stream.of(ofOwnContent(zone), ofOverlays, ofParents).flatMap(Function.identity()));
+  }
+
+  private Stream<Problem> ofOwnContent(ZoneVersion zone) {
+    return Stream.of(records(zone).all(), ofAccess(zone), ofPublicParent(zone))
+        .flatMap(Function.identity());
+  }
+
+  /// Like [#ofProposed], without the warnings that depend on the records of other zones.
+  List<TextProblem> ofProposedAlone(ZoneVersion zone) {
     return problems(
         Stream.concat(
             records(zone).all(),
             ofAccess(zone).filter(_ -> !context.locator().isKnown(zone.id()))));
+  }
+
+  /// Returns the warnings about a zone that an import has left unchanged.
+  List<String> ofUnchanged(ZoneId id) {
+    return texts(visible(withZone(id, zone -> records(zone).all())));
   }
 
   List<TextProblem> ofChanges(ZoneVersion after, List<RRsetChange> changes) {
@@ -246,12 +261,15 @@ public record ViewWarnings(AdminContext context) {
   }
 
   private Stream<Problem> ofParents(ZoneId child) {
+    return context.served().isPrivate(child) ? inPublicParents(child) : Stream.empty();
+  }
+
+  private Stream<Problem> inPublicParents(ZoneId child) {
     var parents =
         child
             .origin()
             .upwards()
             .skip(1)
-            .filter(_ -> context.served().isPrivate(child))
             .map(name -> context.locator().served(child.withOrigin(name)));
     return parents.flatMap(id ->
         withZone(
@@ -297,13 +315,14 @@ public record ViewWarnings(AdminContext context) {
   }
 
   private List<TextProblem> problems(Stream<Problem> warnings) {
-    return visible(warnings).stream()
-        .map(each ->
-            TextProblem.newBuilder()
-                .setCode(each.code())
-                .setZone(each.zone().map(ZoneId::toString).orElse(""))
-                .setMessage(each.text())
-                .build())
-        .toList();
+    return visible(warnings).stream().map(ViewWarnings::diagnostic).toList();
+  }
+
+  static TextProblem diagnostic(Problem warning) {
+    return TextProblem.newBuilder()
+        .setCode(warning.code())
+        .setZone(warning.zone().map(ZoneId::toString).orElse(""))
+        .setMessage(warning.text())
+        .build();
   }
 }

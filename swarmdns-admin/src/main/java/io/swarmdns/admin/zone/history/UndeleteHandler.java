@@ -4,8 +4,10 @@ import io.grpc.Status;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.HistoryAccess;
+import io.swarmdns.admin.zone.edit.ChangeWarnings;
 import io.swarmdns.admin.zone.edit.EditHandler;
 import io.swarmdns.admin.zone.edit.EditReplies;
+import io.swarmdns.admin.zone.edit.ImportPlanHandler;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.submit.DeletedZoneSource;
 import io.swarmdns.authority.submit.GroupContext;
@@ -18,7 +20,7 @@ import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.HistoryRecord.Source;
 import io.swarmdns.proto.ImportHeader;
-import io.swarmdns.proto.ImportProgress;
+import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.ZoneEdit;
 import java.io.IOException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -44,6 +46,35 @@ public record UndeleteHandler(
   /// Undeletes the zone, and blocks until the outcome is known.
   public void run(Actor actor, EditRequest request, ResponseStream<EditProgress> responses)
       throws IOException, InterruptedException {
+    var job = job(actor, request);
+    var keepalive =
+        timer.scheduleWithFixedDelay(
+            () -> responses.send(EditReplies.of(job.tracker().message())),
+            KEEPALIVE_SECONDS,
+            KEEPALIVE_SECONDS,
+            TimeUnit.SECONDS);
+    EditOutcome outcome;
+    try {
+      outcome = imports.run(job);
+    } finally {
+      keepalive.cancel(false);
+    }
+    var tracker = job.tracker();
+    edits.warningsAfter(outcome, job.zone()).forEach(tracker::addWarning);
+    if (outcome instanceof EditOutcome.Committed && tracker.hasWarnings()) {
+      responses.send(EditReplies.of(tracker.message()));
+    }
+    edits.sendOutcome(outcome, request, responses);
+  }
+
+  /// Previews the undeletion. Blocks.
+  public void plan(Actor actor, EditRequest request, ResponseStream<PlanPiece> responses)
+      throws IOException, InterruptedException {
+    new ImportPlanHandler(edits)
+        .plan(actor, job(actor, request), ChangeWarnings.Input.RECORDS, responses);
+  }
+
+  private ZoneImport.Job job(Actor actor, EditRequest request) {
     var changeset = request.getChangeset();
     if (changeset.getZonesCount() != 1 || changeset.getPreconditionsCount() > 0) {
       throw Arguments.invalid(
@@ -71,30 +102,12 @@ public record UndeleteHandler(
             .addAllOverride(changeset.getOverrideList())
             .setComment(changeset.getComment().isEmpty() ? COMMENT : changeset.getComment())
             .build();
-    var job =
-        new ZoneImport.Job(
-            edit -> actor.submission(edit, request.getWait()).setSource(Source.UNDELETE),
-            header,
-            id,
-            new DeletedZoneSource(group),
-            "",
-            new ImportTracker());
-    var keepalive =
-        timer.scheduleWithFixedDelay(
-            () -> responses.send(EditReplies.of(job.tracker().message())),
-            KEEPALIVE_SECONDS,
-            KEEPALIVE_SECONDS,
-            TimeUnit.SECONDS);
-    EditOutcome outcome;
-    try {
-      outcome = imports.run(job);
-    } finally {
-      keepalive.cancel(false);
-    }
-    var warning = String.join("; ", edits.warningsAfter(outcome, id));
-    if (!warning.isEmpty()) {
-      responses.send(EditReplies.of(ImportProgress.newBuilder().setWarning(warning).build()));
-    }
-    edits.sendOutcome(outcome, request, responses);
+    return new ZoneImport.Job(
+        edit -> actor.submission(edit, request.getWait()).setSource(Source.UNDELETE),
+        header,
+        id,
+        new DeletedZoneSource(group),
+        "",
+        new ImportTracker());
   }
 }

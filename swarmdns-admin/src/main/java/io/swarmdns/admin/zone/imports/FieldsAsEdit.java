@@ -4,30 +4,31 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.Diagnostics;
 import io.swarmdns.admin.zone.GroupHandlers;
+import io.swarmdns.admin.zone.edit.ChangeWarnings;
+import io.swarmdns.admin.zone.edit.EditPlan;
+import io.swarmdns.admin.zone.edit.ImportPlanHandler;
 import io.swarmdns.admin.zone.export.FieldChange;
 import io.swarmdns.authority.edit.ChangesetRefused;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.FieldEdit;
-import io.swarmdns.authority.state.ZoneMessages;
+import io.swarmdns.authority.submit.ImportDigest;
 import io.swarmdns.authority.submit.ImportTracker;
 import io.swarmdns.authority.submit.Submissions;
 import io.swarmdns.proto.Changeset;
+import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.ImportHeader;
+import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.zone.store.OwnerLookup;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 
 /// Tries a change of a zone's fields as an ordinary edit, which can be undone and cannot lose a
 /// race. Only a change that exceeds one log entry needs an import. Blocks.
 record FieldsAsEdit(
     GroupHandlers handlers, Actor actor, ImportHeader header, ImportTracker tracker) {
-  /// Just below the size limit of a log entry.
-  private static final int WARNING_BYTES = 500 << 10;
-
   private static final TextProblem REPLACED =
       Diagnostics.of(
           "zone-replaced",
@@ -50,28 +51,28 @@ record FieldsAsEdit(
     return Optional.of(outcome);
   }
 
-  /// Returns the rejection that [#commit] would get.
-  Optional<Refused> check() {
-    var bytes = new AtomicLong();
-    var refused =
+  /// Previews [#commit]. Returns empty if the change needs an import.
+  Optional<EditPlan> plan() throws InterruptedException {
+    var group = handlers.group();
+    var ofImport = PlanSummary.newBuilder().addAllWarnings(remarks());
+    var request = EditRequest.newBuilder().setChangeset(changeset()).build();
+    var plan =
         handlers
-            .group()
-            .preview()
-            .preview(
-                changeset(),
-                actor.author(),
-                actor.scope(),
-                proposal ->
-                    proposal
-                        .resultsInViews()
-                        .forEach(result ->
-                            bytes.addAndGet(
-                                ZoneMessages.message(result).build().getSerializedSize())));
-    var lasting = refused.filter(it -> it.getKind() != Refused.Kind.TOO_LARGE);
-    if (!lasting.equals(refused) || bytes.get() > WARNING_BYTES) {
+            .plans()
+            .plan(
+                actor,
+                request,
+                ChangeWarnings.Input.ZONE_FILE,
+                (_, after, changes) ->
+                    ImportPlanHandler.describe(ofImport, after)
+                        .setDigest(
+                            ImportDigest.ofEdit(group.state().withoutDnssec(after.id(), changes))));
+    if (plan.refused().filter(it -> it.getKind() == Refused.Kind.TOO_LARGE).isPresent()) {
       tracker.addLastingWarning(REPLACED);
+      return Optional.empty();
     }
-    return lasting;
+    plan.zones().forEach(zone -> zone.summary().mergeFrom(ofImport.build()));
+    return Optional.of(plan);
   }
 
   private Changeset changeset() {

@@ -10,6 +10,7 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
 import io.swarmdns.admin.zone.GroupHandlers;
+import io.swarmdns.admin.zone.edit.EditPlan;
 import io.swarmdns.admin.zone.edit.EditReplies;
 import io.swarmdns.admin.zone.edit.PlanBuilder;
 import io.swarmdns.admin.zone.imports.ImportRequestStream.Limiter;
@@ -131,9 +132,10 @@ public final class ImportHandler {
                 asEdit.isPresent()
                     ? asEdit.get()
                     : commented.call(() -> handlers.imports().run(job));
-            handlers.edits().warningsAfter(outcome, zone).forEach(tracker::addWarning);
-            boolean warns = !tracker.warning().isEmpty() || !tracker.warnings().isEmpty();
-            if (outcome instanceof EditOutcome.Committed && warns) {
+            if (asEdit.isEmpty()) {
+              handlers.edits().warningsAfter(outcome, zone).forEach(tracker::addWarning);
+            }
+            if (outcome instanceof EditOutcome.Committed && tracker.hasWarnings()) {
               // Send the warnings, because the last progress message may have been sent before
               // parsing.
               progress(tracker.message());
@@ -171,14 +173,14 @@ public final class ImportHandler {
           public void run(ImportHeader header, ZoneId zone, ImportFile text, ImportTracker tracker)
               throws Exception {
             var source = source(actor, handlers, header, text, tracker);
-            var refused =
+            var asEdit =
                 header.hasFields()
-                    ? new FieldsAsEdit(handlers, actor, header, tracker).check()
-                    : Optional.<Refused>empty();
-            if (refused.isPresent()) {
-              reject(refused.get());
+                    ? new FieldsAsEdit(handlers, actor, header, tracker).plan()
+                    : Optional.<EditPlan>empty();
+            if (asEdit.isPresent()) {
+              asEdit.get().send(responses);
             } else {
-              handlers.plans().planImport(actor, header, zone, source, tracker, responses);
+              handlers.importPlans().plan(actor, header, zone, source, tracker, responses);
             }
           }
 

@@ -61,13 +61,11 @@ final class PlanCheck {
             PlanSummary.newBuilder()
                 .setOrigin(local.id().toString())
                 .setFromSerial(zone.version(Side.BEFORE).map(ZoneVersion::serial).orElse(0))
-                .addAllWarnings(ChangeWarnings.withOverlays(plan, warnings, local.id()))
-                .setEffects(
-                    effects.of(
-                        local.state(),
-                        zone,
-                        EffectPreview.author(actor, local.difference().getOverrideList()),
-                        local.difference().getPlannedGuards()));
+                .addAllWarnings(ChangeWarnings.withOverlays(plan, warnings, local.id()));
+        var author = EffectPreview.author(actor, local.difference().getOverrideList());
+        effects
+            .judge(local.state(), zone, author, local.difference().getPlannedGuards())
+            .addTo(summary);
         order.before(local.id()).forEach(earlier -> summary.addDependsOn(earlier.toString()));
         responses.sendBlocking(PlanPiece.newBuilder().setSummary(summary).build());
       }

@@ -1,0 +1,153 @@
+package io.swarmdns.admin.zone.edit;
+
+import io.swarmdns.admin.guard.EffectPreview;
+import io.swarmdns.admin.rpc.Actor;
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.state.PlannedZone;
+import io.swarmdns.authority.state.PlannedZones;
+import io.swarmdns.authority.submit.ImportAssumptions;
+import io.swarmdns.authority.submit.ImportBase;
+import io.swarmdns.authority.submit.ImportDigest;
+import io.swarmdns.authority.submit.ImportPreview;
+import io.swarmdns.authority.submit.ImportTracker;
+import io.swarmdns.authority.submit.LoadedZoneText;
+import io.swarmdns.authority.submit.ZoneImport;
+import io.swarmdns.authority.submit.ZoneSource;
+import io.swarmdns.peer.channel.ResponseStream;
+import io.swarmdns.proto.ImportHeader;
+import io.swarmdns.proto.PlanPiece;
+import io.swarmdns.proto.PlanSummary;
+import io.swarmdns.proto.Wait;
+import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.io.IOException;
+
+/// Reports the changes that an import would make, without applying them. Blocks.
+public record ImportPlanHandler(EditHandler edits) {
+  public void plan(
+      Actor actor,
+      ImportHeader header,
+      ZoneId zone,
+      ZoneSource source,
+      ImportTracker tracker,
+      ResponseStream<PlanPiece> responses)
+      throws IOException, InterruptedException {
+    var job =
+        new ZoneImport.Job(
+            changeset -> actor.submission(changeset, Wait.COMMITTED),
+            header,
+            zone,
+            source,
+            "",
+            tracker);
+    plan(actor, job, ChangeWarnings.Input.ZONE_FILE, responses);
+  }
+
+  public void plan(
+      Actor actor,
+      ZoneImport.Job job,
+      ChangeWarnings.Input input,
+      ResponseStream<PlanPiece> responses)
+      throws IOException, InterruptedException {
+    new ImportPreview(edits.group())
+        .run(job, actor.scope(), new Reply(edits, actor, job, input, responses))
+        .map(PlanBuilder::refusal)
+        .ifPresent(responses::send);
+    responses.complete();
+  }
+
+  /// Adds the properties of the resulting zone that the plan of an import reports.
+  public static PlanSummary.Builder describe(PlanSummary.Builder summary, ZoneVersion zone) {
+    return summary
+        .setOverlay(zone.isOverlay())
+        .setIsSigned(zone.isSigned())
+        .addAllSteering(ImportAssumptions.steeringNames(zone));
+  }
+
+  private record Reply(
+      EditHandler edits,
+      Actor actor,
+      ZoneImport.Job job,
+      ChangeWarnings.Input input,
+      ResponseStream<PlanPiece> responses)
+      implements ImportPreview.Reader {
+
+    @Override
+    public void unchanged(ImportBase base, LoadedZoneText loaded) throws InterruptedException {
+      var summary = summary(base, loaded).setToSerial(base.serial());
+      summary.addAllWarnings(new ViewWarnings(edits.context()).ofProposedAlone(loaded.version()));
+      PlanBuilder.empty().send(summary, responses);
+    }
+
+    @Override
+    public void readOnly(ImportBase base, LoadedZoneText loaded) throws InterruptedException {
+      lines(base, loaded.version()).send(summary(base, loaded), responses);
+    }
+
+    @Override
+    public void changed(ImportBase base, LoadedZoneText loaded, ZoneVersion stored)
+        throws InterruptedException {
+      var summary = summary(base, loaded);
+      summary.addAllWarnings(new AliasWarnings(edits.context()).preview(loaded.version()).get());
+      judge(base, stored, summary);
+      if (!base.isNew() && featureLevel() >= FeatureLevel.MANAGED_SCOPES) {
+        summary.setDigest(ImportDigest.of(base, loaded.version()));
+      }
+      // The leader raises the serial of a new overlay above that of its base zone.
+      var shown = stored.serial() == loaded.serial() ? loaded.version() : stored;
+      lines(base, shown).send(summary.setToSerial(stored.serial()), responses);
+    }
+
+    private int featureLevel() {
+      return edits.context().clusterSettings().featureLevel();
+    }
+
+    private PlanSummary.Builder summary(ImportBase base, LoadedZoneText loaded) {
+      return describe(PlanSummary.newBuilder(), loaded.version())
+          .setOrigin(job.zone().toString())
+          .setZoneIsNew(base.isNew())
+          .setFromSerial(base.serial())
+          .setToSerial(loaded.serial())
+          .setWarning(job.tracker().warning())
+          .addAllWarnings(job.tracker().warnings())
+          .setPrivate(loaded.isMarkedPrivate())
+          .setContradictedRrsets(base.contradictedRRsets())
+          .setDeferredRrsets(base.deferredRRsets());
+    }
+
+    private PlanBuilder lines(ImportBase base, ZoneVersion content) {
+      return base.isNew()
+          ? PlanBuilder.ofNewZone(content)
+          : ImportLines.of(base, content, edits.group().store().hasher());
+    }
+
+    /// Adds the effects and the findings, or else the difference from which a later call computes
+    /// them for the client's whole plan.
+    private void judge(ImportBase base, ZoneVersion stored, PlanSummary.Builder summary)
+        throws InterruptedException {
+      var header = job.header();
+      var group = edits.group();
+      var author = EffectPreview.author(actor, header.getOverrideList());
+      try (var plan = new PlannedZones(group.state())) {
+        var kind = base.isNew() ? PlannedZone.Kind.CREATED : PlannedZone.Kind.CHANGED;
+        plan.addVersions(job.zone(), kind, base.version().orElse(null), stored);
+        if (header.getInPlan()) {
+          // The other files of the plan may change the zone's parents and twins.
+          summary.addAllWarnings(new ViewWarnings(edits.context()).ofProposedAlone(stored));
+          if (featureLevel() >= FeatureLevel.WHOLE_PLANS) {
+            ZoneDifferences.encode(plan.find(job.zone()).orElseThrow(), group.number(), header)
+                .ifPresent(summary::setDifference);
+          }
+        }
+        if (!summary.hasDifference()) {
+          plan.addInheritance();
+          var judge = new PlanJudge(edits, actor, author, plan, input);
+          if (!header.getInPlan()) {
+            judge.addWholeZoneWarnings(summary, stored);
+          }
+          judge.addTo(summary, header.getPlannedGuards());
+        }
+      }
+    }
+  }
+}

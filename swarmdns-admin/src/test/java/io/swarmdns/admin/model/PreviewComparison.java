@@ -1,0 +1,122 @@
+package io.swarmdns.admin.model;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.swarmdns.proto.EditProgress;
+import io.swarmdns.proto.PlanPiece;
+import io.swarmdns.proto.PlanSummary;
+import io.swarmdns.proto.Refused;
+import io.swarmdns.proto.TextProblem;
+import io.swarmdns.proto.ZoneSerial;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// Checks that the preview of a change has the refusals, the serials and the warnings of its
+/// commit. [Prediction] checks the predicted answers.
+record PreviewComparison(List<PlanPiece> preview, List<EditProgress> replies) {
+  /// The warnings follow the outcome.
+  EditProgress outcome() {
+    return replies.reversed().stream()
+        .filter(reply -> !reply.hasImporting())
+        .findFirst()
+        .orElseThrow();
+  }
+
+  void check() {
+    var outcome = outcome();
+    if (isUnchangedReadOnlyZone(outcome.getRefused())) {
+      return;
+    }
+    assertEquals(refusals(outcome), previewedRefusals(), this::toString);
+    if (outcome.hasCommitted()) {
+      checkSerials(outcome.getCommitted().getZonesList());
+      checkWarnings();
+    }
+  }
+
+  private List<PlanSummary> summaries() {
+    return preview.stream().filter(PlanPiece::hasSummary).map(PlanPiece::getSummary).toList();
+  }
+
+  /// A documented exception: the preview accepts a file that equals a secondary zone.
+  private boolean isUnchangedReadOnlyZone(Refused refused) {
+    return refused.getKind() == Refused.Kind.HAS_PRIMARY
+        && preview.size() == 1
+        && preview.getFirst().hasSummary()
+        && !preview.getFirst().getSummary().hasEffects();
+  }
+
+  private static Set<String> refusals(EditProgress outcome) {
+    var refusals = new TreeSet<String>();
+    if (outcome.getRefused().getKind() == Refused.Kind.GUARDED) {
+      outcome.getRefused().getProblemsList().forEach(problem -> refusals.add(problem.getCode()));
+    } else if (outcome.hasRefused()) {
+      refusals.add(outcome.getRefused().getKind().name());
+    }
+    return refusals;
+  }
+
+  private Set<String> previewedRefusals() {
+    var refusals = new TreeSet<String>();
+    for (var piece : preview) {
+      if (piece.hasRefused()) {
+        refusals.add(piece.getRefused().getKind().name());
+      }
+      for (var refusal : piece.getSummary().getEffects().getRefusalsList()) {
+        refusals.add("guard-" + refusal.getGuard());
+      }
+    }
+    return refusals;
+  }
+
+  private void checkSerials(List<ZoneSerial> committed) {
+    for (var summary : summaries()) {
+      int serial = summary.getFromSerial();
+      for (var zone : committed) {
+        if (zone.getOrigin().equals(summary.getOrigin())) {
+          serial = zone.getRemoved() ? 0 : zone.getSerial();
+        }
+      }
+      assertEquals(serial, summary.getToSerial(), this::toString);
+    }
+  }
+
+  /// A commit joins the warnings about a whole zone into one text without codes, so those are
+  /// compared only by their texts.
+  private void checkWarnings() {
+    var reported = new HashSet<TextProblem>();
+    var reportedText = "";
+    for (var reply : replies) {
+      reported.addAll(reply.getImporting().getWarningsList());
+      if (!reply.getImporting().getWarning().isEmpty()) {
+        reportedText = reply.getImporting().getWarning(); // Progress messages repeat the text.
+      }
+    }
+    var previewed = new HashSet<TextProblem>();
+    var previewedTexts = new ArrayList<String>();
+    for (var summary : summaries()) {
+      previewedTexts.add(summary.getWarning());
+      for (var warning : summary.getWarningsList()) {
+        if (reportedText.contains(warning.getMessage())) {
+          previewedTexts.add(warning.getMessage());
+        } else {
+          previewed.add(warning);
+        }
+      }
+    }
+    assertEquals(reported, previewed, "the warnings of the preview");
+    assertEquals(
+        clauses(reportedText),
+        clauses(String.join("; ", previewedTexts)),
+        "the warning text of the preview");
+  }
+
+  private static Set<String> clauses(String text) {
+    var clauses = new TreeSet<>(List.of(text.split("; ", -1)));
+    clauses.remove("");
+    return clauses;
+  }
+}

@@ -1,0 +1,48 @@
+package io.swarmdns.authority.edit;
+
+import com.google.protobuf.MessageLite;
+import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.authority.state.ZoneMessages;
+import io.swarmdns.proto.FinishedChangeset;
+import io.swarmdns.proto.Refused;
+import io.swarmdns.zone.store.Proposal;
+import java.util.Optional;
+
+/// The checks of an edit's result that its commit and its preview share.
+///
+/// @param bodyBytesMax the size limit for one changeset, settings change or upload part
+record ProposalChecks(GroupState state, int bodyBytesMax) {
+  Optional<Refused> rejection(EditRequest request, Proposal proposal) {
+    return new PrivacyRules(state)
+        .rejection(request, proposal)
+        .or(new AliasChecks(state, request, proposal)::rejection);
+  }
+
+  /// Ignores the overlays that only follow their base zones, because they can be updated in later
+  /// log entries.
+  Optional<Refused> sizeRejectionWithoutOverlays(FinishedChangeset changeset) {
+    if (fits(changeset)) {
+      return Optional.empty();
+    }
+    var requested = changeset.getZonesList().stream().filter(zone -> !zone.getDerived()).toList();
+    return sizeRejection(changeset.toBuilder().clearZones().addAllZones(requested).build());
+  }
+
+  /// Whether the message fits into a partly filled log entry.
+  boolean fits(MessageLite body) {
+    return body.getSerializedSize() <= bodyBytesMax;
+  }
+
+  Optional<Refused> sizeRejection(MessageLite body) {
+    if (fits(body)) {
+      return Optional.empty();
+    }
+    var problem =
+        "the change has "
+            + body.getSerializedSize()
+            + " bytes including the data that it replaces, but the limit is "
+            + bodyBytesMax
+            + ": split the change, or import the zone";
+    return Optional.of(ZoneMessages.refused(Refused.Kind.TOO_LARGE, "", problem, ""));
+  }
+}

@@ -1,0 +1,146 @@
+package io.swarmdns.authority.submit;
+
+import com.google.protobuf.ByteString;
+import io.swarmdns.authority.edit.ChangesetRefused;
+import io.swarmdns.authority.edit.EditPreview;
+import io.swarmdns.authority.edit.EditRequest;
+import io.swarmdns.authority.edit.ZoneScope;
+import io.swarmdns.authority.edit.ZoneTakeover;
+import io.swarmdns.proto.Refused;
+import io.swarmdns.proto.SubmitRequest;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.io.IOException;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+
+/// Prepares an import like [ZoneImport], and passes its requests to the [EditPreview] instead of
+/// the leader. Changes nothing, and needs no leader. Blocks.
+public record ImportPreview(GroupContext group) {
+  /// The validation of a larger zone would hold the commit lock for too long.
+  private static final int VALIDATED_RECORDS_MAX = 100_000;
+
+  /// The other rejections come from concurrent changes or from the size of a difference, and the
+  /// import overcomes them with a further attempt.
+  private static final Set<Refused.Kind> LASTING =
+      EnumSet.of(
+          Refused.Kind.MALFORMED,
+          Refused.Kind.INVALID,
+          Refused.Kind.NOT_ALLOWED,
+          Refused.Kind.HAS_PRIMARY,
+          Refused.Kind.FOLLOWS_FILE);
+
+  /// Receives the result. The zone versions are valid only during the call.
+  public interface Reader {
+    void unchanged(ImportBase base, LoadedZoneText loaded) throws InterruptedException;
+
+    /// @param stored the zone as the leader would store it, apart from its signatures
+    void changed(ImportBase base, LoadedZoneText loaded, ZoneVersion stored)
+        throws InterruptedException;
+
+    /// Receives a file that differs from a zone whose data has another source. The rejection
+    /// follows.
+    void readOnly(ImportBase base, LoadedZoneText loaded) throws InterruptedException;
+  }
+
+  /// Returns the reason why the import would be rejected.
+  ///
+  /// @param scope the zones that the author may change
+  /// @throws IOException if the text cannot be read
+  public Optional<Refused> run(ZoneImport.Job job, ZoneScope scope, Reader reader)
+      throws IOException, InterruptedException {
+    try (var base = ImportBase.of(job.zone(), job.header(), group)) {
+      // An unknown view or pool would otherwise conceal the takeover of hidden names.
+      var rejection =
+          base.rejection(job.header())
+              .or(() -> new ZoneTakeover(group.state()).creationRejection(scope, job.zone()));
+      if (rejection.isPresent()) {
+        return rejection;
+      }
+      var requests = new ImportRequests(group, job, base);
+      try (var loaded = LoadedZoneText.load(job.source(), job.zone(), base, job.tracker())) {
+        return loaded.refused().isPresent()
+            ? requests.sourceRejection().or(loaded::refused)
+            : compare(requests, loaded, reader);
+      }
+    }
+  }
+
+  private Optional<Refused> compare(ImportRequests requests, LoadedZoneText loaded, Reader reader)
+      throws InterruptedException {
+    var prepared = requests.prepare(loaded);
+    // Clients do not import an unchanged file, so a directory may contain a read-only zone.
+    var readOnly = requests.sourceRejection();
+    if (readOnly.isPresent() && !(prepared instanceof ImportRequests.Unchanged)) {
+      reader.readOnly(requests.base(), loaded);
+      return readOnly;
+    }
+    var outdated = requests.digestRejection(loaded);
+    if (outdated.isPresent()) {
+      return outdated;
+    }
+    return switch (prepared) {
+      case ImportRequests.Rejected(var refused) -> Optional.of(refused);
+      case ImportRequests.Unchanged _ -> {
+        reader.unchanged(requests.base(), loaded);
+        yield Optional.empty();
+      }
+      case ImportRequests.Creation(var upload) ->
+          check(requests, loaded, new ImportRequests.Change(Optional.empty(), upload), reader);
+      case ImportRequests.Change change -> check(requests, loaded, change, reader);
+    };
+  }
+
+  private Optional<Refused> check(
+      ImportRequests requests, LoadedZoneText loaded, ImportRequests.Change change, Reader reader)
+      throws InterruptedException {
+    var header = requests.job().header();
+    var upload = withRequestId(change.upload());
+    if (requests.base().isNew() && header.getPlannedPrivate()) {
+      upload.getChangesetBuilder().getZonesBuilder(0).setPrivate(true);
+    }
+    ZoneVersion stored;
+    try {
+      stored = group.preview().completed(upload.build(), loaded.version());
+    } catch (ChangesetRefused e) {
+      return Optional.of(e.refused());
+    }
+    try {
+      var refused =
+          leaderRejection(change.difference(), upload.build(), stored)
+              .filter(it -> LASTING.contains(it.getKind()));
+      var assumptions = new ImportAssumptions(group, header, requests.base());
+      if (refused.filter(it -> it.getKind() == Refused.Kind.INVALID).isPresent()
+          && assumptions.mayAffect(stored)) {
+        refused = assumptions.unknownSteering(stored);
+      }
+      if (refused.isEmpty()) {
+        reader.changed(requests.base(), loaded, stored);
+      }
+      return refused;
+    } finally {
+      stored.release();
+    }
+  }
+
+  private Optional<Refused> leaderRejection(
+      Optional<SubmitRequest> difference, SubmitRequest upload, ZoneVersion stored) {
+    var preview = group.preview();
+    if (stored.recordCount() > VALIDATED_RECORDS_MAX) {
+      return preview.policyRejection(upload, stored);
+    }
+    // The store would sign a difference, and this node may have no access to the keys.
+    return difference.isPresent() && !group.state().isSignedHere(stored.keyOwner())
+        ? preview.preview(withRequestId(difference.get()).build(), _ -> {})
+        : preview.rejection(upload, stored);
+  }
+
+  /// The header of a preview needs no request ID.
+  private static SubmitRequest.Builder withRequestId(SubmitRequest request) {
+    var builder = request.toBuilder();
+    builder
+        .getChangesetBuilder()
+        .setRequestId(ByteString.copyFrom(new byte[EditRequest.REQUEST_ID_BYTES]));
+    return builder;
+  }
+}
