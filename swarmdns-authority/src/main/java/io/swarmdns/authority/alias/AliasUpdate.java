@@ -133,13 +133,14 @@ record AliasUpdate(
         rrsets.put(NoteKind.NO_ADDRESSES.on(type), AliasFamilies.UNKNOWN);
       } else if (notes.containsKey(AliasFamilies.FIXED)) {
         rrsets.put(NoteKind.NO_ADDRESSES.on(type), AliasFamilies.ABSENT);
-        failures.putIfAbsent(
-            owner,
-            "the target has no "
-                + RecordTypes.name(type)
-                + " record, and the name has its own records of the other family");
+        failures.putIfAbsent(owner, missingFamily(type));
       }
     }
     return new Derivation(derivation.source(), rrsets);
+  }
+
+  static String missingFamily(int type) {
+    return "the target has no %s record, and the name has its own records of the other family"
+        .formatted(RecordTypes.name(type));
   }
 }

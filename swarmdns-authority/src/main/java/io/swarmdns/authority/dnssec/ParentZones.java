@@ -20,6 +20,7 @@ import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.OwnerNode;
+import io.swarmdns.zone.store.ZoneVersion;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -42,7 +43,25 @@ public record ParentZones(
     ZoneLocator locator,
     Function<ZoneId, Optional<GroupContext>> heldGroup,
     Supplier<Collection<ServerAddress>> nodes,
-    RRsetClient client) {
+    RRsetClient client,
+    Predicate<ZoneId> isPrivate) {
+  public ParentZones(
+      ZoneLocator locator,
+      Function<ZoneId, Optional<GroupContext>> heldGroup,
+      Supplier<Collection<ServerAddress>> nodes,
+      RRsetClient client) {
+    this(locator, heldGroup, nodes, client, zone -> locator.settings().get().isPrivate(zone));
+  }
+
+  /// Returns the lookups for a previewed zone, whose privacy the settings do not know yet.
+  public ParentZones forProposed(ZoneVersion zone) {
+    return new ParentZones(
+        locator,
+        heldGroup,
+        nodes,
+        client,
+        id -> id.equals(zone.id()) ? zone.isPrivate() : isPrivate.test(id));
+  }
 
   /// The result of a DS lookup. Both lists are empty if there is no source for the DS records.
   ///
@@ -151,7 +170,7 @@ public record ParentZones(
   /// Returns the parent that the zone's clients see. Only a private zone can have a private parent.
   private Optional<ZoneId> enclosing(ZoneId zone) {
     var settings = locator.settings().get();
-    Predicate<ZoneId> isVisible = id -> settings.isPrivate(zone) || !settings.isPrivate(id);
+    Predicate<ZoneId> isVisible = id -> isPrivate.test(zone) || !isPrivate.test(id);
     return zone.origin()
         .parent()
         .flatMap(above ->
@@ -163,14 +182,13 @@ public record ParentZones(
   }
 
   private boolean isInternal(ZoneId zone) {
-    return !zone.isInDefaultView() || locator.settings().get().isPrivate(zone);
+    return !zone.isInDefaultView() || isPrivate.test(zone);
   }
 
   /// Whether a delegation would reveal the child's name to clients that do not see the child.
   private boolean reveals(ZoneId parent, ZoneId child) {
-    var settings = locator.settings().get();
     return !parent.view().equals(child.view())
-        || (settings.isPrivate(child) && !settings.isPrivate(parent));
+        || (isPrivate.test(child) && !isPrivate.test(parent));
   }
 
   /// Returns empty if this node holds no enclosing zone, or if that zone delegates a name between

@@ -30,12 +30,18 @@ public record ImportPreview(GroupContext group) {
           Refused.Kind.HAS_PRIMARY,
           Refused.Kind.FOLLOWS_FILE);
 
+  /// The form in which the leader receives the change.
+  public enum Form {
+    DIFFERENCE,
+    WHOLE_ZONE
+  }
+
   /// Receives the result. The zone versions are valid only during the call.
   public interface Reader {
     void unchanged(ImportBase base, LoadedZoneText loaded) throws InterruptedException;
 
     /// @param stored the zone as the leader would store it, apart from its signatures
-    void changed(ImportBase base, LoadedZoneText loaded, ZoneVersion stored)
+    void changed(ImportBase base, LoadedZoneText loaded, ZoneVersion stored, Form form)
         throws InterruptedException;
 
     /// Receives a file that differs from a zone whose data has another source. The rejection
@@ -115,7 +121,8 @@ public record ImportPreview(GroupContext group) {
         refused = assumptions.unknownSteering(stored);
       }
       if (refused.isEmpty()) {
-        reader.changed(requests.base(), loaded, stored);
+        var form = change.difference().isPresent() ? Form.DIFFERENCE : Form.WHOLE_ZONE;
+        reader.changed(requests.base(), loaded, stored, form);
       }
       return refused;
     } finally {

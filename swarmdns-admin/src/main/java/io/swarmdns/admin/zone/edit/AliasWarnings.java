@@ -8,10 +8,15 @@ import io.swarmdns.proto.AliasStatus;
 import io.swarmdns.proto.AliasStatusRequest;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.store.AliasFamilies;
+import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.SourceRecord;
+import io.swarmdns.zone.store.ZoneNotes;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -59,18 +64,30 @@ record AliasWarnings(AdminContext context) {
     return index;
   }
 
-  /// Starts the lookups for a preview. The result blocks until they have ended.
+  /// Starts the lookups for the preview of an edit. The result blocks until they have ended.
   Supplier<List<TextProblem>> preview(ZoneVersion proposed) {
+    try (var current = context.served().lease(proposed.id()).orElse(null)) {
+      return preview(proposed, current == null ? ZoneNotes.NONE : current.get().notes());
+    }
+  }
+
+  /// Like [#preview], for a zone that is stored as a whole, which writes all of its records.
+  Supplier<List<TextProblem>> previewWhole(ZoneVersion proposed) {
+    return preview(proposed, ZoneNotes.NONE);
+  }
+
+  private static boolean isSameAlias(
+      Map<Integer, RRsetData> before, Map<Integer, RRsetData> after) {
+    return Objects.equals(before.get(RrType.ALIAS), after.get(RrType.ALIAS))
+        && Objects.equals(before.get(AliasFamilies.FIXED), after.get(AliasFamilies.FIXED));
+  }
+
+  private Supplier<List<TextProblem>> preview(ZoneVersion proposed, ZoneNotes unwritten) {
     var job = context.steering().aliases().get();
     var aliases = new ArrayList<>(SourceRecord.ownIn(proposed));
-    try (var current = context.served().lease(proposed.id()).orElse(null)) {
-      aliases.removeIf(source ->
-          source.type() != RrType.ALIAS
-              || (current != null
-                  && source
-                      .data()
-                      .equals(current.get().notes().at(source.owner()).get(RrType.ALIAS))));
-    }
+    aliases.removeIf(source ->
+        source.type() != RrType.ALIAS
+            || isSameAlias(unwritten.at(source.owner()), proposed.notes().at(source.owner())));
     if (job.isEmpty() || aliases.isEmpty()) {
       return List::of;
     }

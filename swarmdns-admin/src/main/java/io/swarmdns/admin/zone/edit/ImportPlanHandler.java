@@ -85,10 +85,17 @@ public record ImportPlanHandler(EditHandler edits) {
     }
 
     @Override
-    public void changed(ImportBase base, LoadedZoneText loaded, ZoneVersion stored)
+    public void changed(
+        ImportBase base, LoadedZoneText loaded, ZoneVersion stored, ImportPreview.Form form)
         throws InterruptedException {
       var summary = summary(base, loaded);
-      summary.addAllWarnings(new AliasWarnings(edits.context()).preview(loaded.version()).get());
+      var aliases = new AliasWarnings(edits.context());
+      var lookups =
+          switch (form) {
+            case DIFFERENCE -> aliases.preview(stored);
+            case WHOLE_ZONE -> aliases.previewWhole(stored);
+          };
+      summary.addAllWarnings(lookups.get());
       judge(base, stored, summary);
       if (!base.isNew() && featureLevel() >= FeatureLevel.MANAGED_SCOPES) {
         summary.setDigest(ImportDigest.of(base, loaded.version()));

@@ -16,13 +16,11 @@ import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.proto.PlannedGuards;
-import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.Wait;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.Proposal;
 import io.swarmdns.zone.store.ZoneResult;
-import io.swarmdns.zone.store.ZoneVersion;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -30,7 +28,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /// Reports the changes that an edit would make, without applying them. Blocks.
 ///
@@ -152,16 +149,16 @@ public record PlanHandler(EditHandler edits) {
                 changes,
                 CommentDiff.of(after, group().store().hasher(), changes),
                 signed -> RrsigLookup.rrsetsAt(after, signed)),
-            aliasWarnings(after));
+            aliases().preview(after));
       }
       case ZoneResult.Replaced(var _, var _, var version) ->
-          new ZonePlan(summary, PlanBuilder.ofNewZone(version), aliasWarnings(version));
+          new ZonePlan(summary, PlanBuilder.ofNewZone(version), aliases().previewWhole(version));
       case ZoneResult.Removed _ -> new ZonePlan(summary, deletionPlan(zone));
     };
   }
 
-  private Supplier<List<TextProblem>> aliasWarnings(ZoneVersion proposed) {
-    return new AliasWarnings(edits.context()).preview(proposed);
+  private AliasWarnings aliases() {
+    return new AliasWarnings(edits.context());
   }
 
   private PlanBuilder deletionPlan(ZoneId zone) {

@@ -27,24 +27,24 @@ public record ValidationWarnings(AdminContext context) {
       return context.parents().missingDelegation(zone);
     }
     // An overlay is signed with the keys of its base.
-    return isOverlay(zone) ? Optional.empty() : ofInternal(zone, keys(zone));
+    return isOverlay(zone) ? Optional.empty() : ofInternal(context.parents(), zone, keys(zone));
   }
 
   /// Returns the warning that [#of] will report once the zone is stored.
   Optional<Problem> ofProposed(ZoneVersion zone) {
     var id = zone.id();
+    var parents = context.parents().forProposed(zone);
     if (id.isInDefaultView() && !zone.isPrivate()) {
-      return context.parents().missingDelegation(id);
+      return parents.missingDelegation(id);
     }
     // A preview does not sign the zone.
     boolean isSignedHere = context.clusterSettings().signedZone(id).isPresent();
     return zone.isOverlay()
         ? Optional.empty()
-        : ofInternal(id, isSignedHere ? keys(id) : keys(zone));
+        : ofInternal(parents, id, isSignedHere ? keys(id) : keys(zone));
   }
 
-  private Optional<Problem> ofInternal(ZoneId zone, List<byte[]> keys) {
-    var parents = context.parents();
+  private Optional<Problem> ofInternal(ParentZones parents, ZoneId zone, List<byte[]> keys) {
     var lookup = parents.ds(zone, List.of());
     var warning = parents.missingDelegation(zone).or(() -> unmatchedDs(zone, keys, lookup));
     // If the parent's DS records are known, they decide.
