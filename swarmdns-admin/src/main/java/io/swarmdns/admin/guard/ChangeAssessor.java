@@ -99,4 +99,14 @@ final class ChangeAssessor {
         .map(Map.Entry::getKey)
         .collect(Collectors.toCollection(HashSet::new));
   }
+
+  /// Like [#assess], with the gaps of the statistics among the limits, as the guards report them.
+  Assessment assessWithGaps(Inquiry inquiry, AnswerUsage statistics) throws InterruptedException {
+    var found = assess(inquiry, statistics);
+    var limits = new ArrayList<>(found.limits());
+    if (!found.exempt().containsAll(found.usage().byRRset().keySet())) {
+      limits.addAll(statistics.gaps(inquiry.protection().inUsePeriod()));
+    }
+    return new Assessment(found.usage(), found.broken(), found.exempt(), limits);
+  }
 }

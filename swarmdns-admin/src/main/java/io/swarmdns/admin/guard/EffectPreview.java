@@ -17,6 +17,7 @@ import io.swarmdns.authority.guard.EffectText;
 import io.swarmdns.authority.guard.GuardCheck;
 import io.swarmdns.authority.guard.GuardedAuthor;
 import io.swarmdns.authority.guard.ImpactAnalysis;
+import io.swarmdns.authority.settings.Guard;
 import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.GuardServices;
@@ -110,7 +111,9 @@ public final class EffectPreview {
     public void addTo(PlanSummary.Builder summary) {
       summary.setEffects(effects);
       if (!warning.isEmpty()) {
-        summary.addWarnings(Diagnostics.ofGuard(summary.getOrigin(), warning));
+        // The author cannot close a gap in the statistics, so it must not stop a strict command.
+        summary.addWarnings(
+            Diagnostics.ofGuard(summary.getOrigin(), warning).toBuilder().setInformational(true));
       }
     }
   }
@@ -254,10 +257,21 @@ public final class EffectPreview {
         all.stream()
             .mapToInt(cached)
             .reduce(effects.getMore() ? impact.cachedSeconds() : 0, Math::max));
-    // The leader requests statistics only for the open questions of the guards.
-    var consulted = check.openQuestions(impact).isEmpty() ? Assessment.NONE : assessment;
     boolean passes = isGuarded && effects.getRefusalsCount() == 0;
-    return new Verdict(effects.build(), passes ? check.warning(impact, consulted.usage()) : "");
+    return new Verdict(
+        effects.build(),
+        passes && check.applies(Guard.IN_USE) ? guardWarning(check, analysis) : "");
+  }
+
+  /// The leader examines only the open questions of the guards, and not every lost answer.
+  private String guardWarning(GuardCheck check, ChangeImpact impact) throws InterruptedException {
+    var assessment =
+        check.openQuestions(impact).isEmpty()
+            ? Assessment.NONE
+            : assessor.assessWithGaps(
+                impact.inquiry(check.protection(), check.neededUsage(impact)),
+                new AnswerUsage(context, check.protection().zone()));
+    return check.warning(impact.with(assessment), assessment.usage());
   }
 
   private static Set<RRsetKey> usageKeys(List<AnswerEffect> effects) {

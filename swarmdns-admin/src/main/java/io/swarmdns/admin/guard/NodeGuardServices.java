@@ -24,7 +24,6 @@ import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -71,7 +70,8 @@ public final class NodeGuardServices implements GuardServices {
     return new Review() {
       @Override
       public Assessment assess(Inquiry inquiry) throws InterruptedException {
-        return assessWithGaps(assessor, inquiry);
+        return assessor.assessWithGaps(
+            inquiry, new AnswerUsage(context, inquiry.protection().zone()));
       }
 
       @Override
@@ -79,17 +79,6 @@ public final class NodeGuardServices implements GuardServices {
         return stored.examined();
       }
     };
-  }
-
-  private Assessment assessWithGaps(ChangeAssessor assessor, Inquiry inquiry)
-      throws InterruptedException {
-    var statistics = new AnswerUsage(context, inquiry.protection().zone());
-    var found = assessor.assess(inquiry, statistics);
-    var limits = new ArrayList<>(found.limits());
-    if (!found.exempt().containsAll(found.usage().byRRset().keySet())) {
-      limits.addAll(statistics.gaps(inquiry.protection().inUsePeriod()));
-    }
-    return new Assessment(found.usage(), found.broken(), found.exempt(), limits);
   }
 
   @Override

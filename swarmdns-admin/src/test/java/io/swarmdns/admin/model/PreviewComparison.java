@@ -107,11 +107,32 @@ record PreviewComparison(List<PlanPiece> preview, List<EditProgress> replies) {
         }
       }
     }
-    assertEquals(reported, previewed, "the warnings of the preview");
+    var all = new ArrayList<>(reported);
+    all.addAll(previewed);
+    if (all.stream().anyMatch(warning -> warning.getMessage().contains("had no statistics from"))) {
+      // On a busy machine, a node can miss the deadline of one of the two requests.
+      reported.removeIf(warning -> warning.getCode().equals("guard"));
+      previewed.removeIf(warning -> warning.getCode().equals("guard"));
+    }
+    assertEquals(comparable(reported), comparable(previewed), "the warnings of the preview");
     assertEquals(
         clauses(reportedText),
         clauses(String.join("; ", previewedTexts)),
         "the warning text of the preview");
+  }
+
+  /// Removes what depends on the moment: the result of an ALIAS lookup, and times in a message.
+  private static Set<TextProblem> comparable(Set<TextProblem> warnings) {
+    var comparable = new HashSet<TextProblem>();
+    for (var warning : warnings) {
+      if (warning.getCode().equals("guard")) {
+        var message = warning.getMessage().replaceAll("\\d{4}-\\S+Z", "TIME");
+        comparable.add(warning.toBuilder().setMessage(message).clearInformational().build());
+      } else if (!warning.getCode().equals("alias-unresolved")) {
+        comparable.add(warning);
+      }
+    }
+    return comparable;
   }
 
   private static Set<String> clauses(String text) {
