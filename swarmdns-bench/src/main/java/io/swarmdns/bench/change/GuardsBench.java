@@ -1,5 +1,6 @@
 package io.swarmdns.bench.change;
 
+import io.grpc.StatusException;
 import io.swarmdns.bench.ClusterBenchCommand;
 import io.swarmdns.bench.IdleMachineCheck;
 import io.swarmdns.bench.Measurements;
@@ -27,11 +28,11 @@ import picocli.CommandLine.Option;
 @Command(
     name = "guards",
     description =
-        "Measures changes in protected and unprotected zones, beside 1,000 and 10,000 other zones, and in a large zone.",
-    footer = "%nExample:%n  scripts/bench guards --baseline /opt/swarmdns-0.2.0")
+        "Measures changes in protected and unprotected zones, beside 1,000 and 10,000 other zones, and in a large zone. Then measures UPDATE, the PowerDNS API, changes with their warnings, and swarmctl apply.",
+    footer = "%nExample:%n  scripts/bench guards --baseline /opt/swarmdns-0.3.0")
 public final class GuardsBench extends ClusterBenchCommand {
 
-  private static final String ZONE = "hoster.test.";
+  static final String ZONE = "hoster.test.";
   private static final int ZONES_PER_EDIT = 250;
 
   /// Every other zone refers to the changed one, like the customers of a hoster.
@@ -41,14 +42,16 @@ public final class GuardsBench extends ClusterBenchCommand {
 
   @Option(
       names = "--rounds",
-      description =
-          "measured rounds, after as many for the JIT compiler; default: ${DEFAULT-VALUE}")
-  int rounds = 500;
+      description = "measured rounds, after as many for the JIT compiler; default: 500")
+  int rounds = -1;
+
+  @Option(names = "--quick", description = "run 20 rounds, with a tenth of the zones and aliases")
+  boolean quick;
 
   @Option(
       names = "--baseline",
       paramLabel = "DIRECTORY",
-      description = "another installation, with which the unprotected zone is compared")
+      description = "another installation, with which the unprotected zones are compared")
   @Nullable Path baseline;
 
   private record Case(String name, NodeLauncher program, int zones, int aliases) {}
@@ -56,18 +59,52 @@ public final class GuardsBench extends ClusterBenchCommand {
   @Override
   public Integer call() throws Exception {
     IdleMachineCheck.warnIfBusy();
-    var unprotected = new ArrayList<>(List.of(new Case("unprotected", program(), 1_000, 0)));
+    if (rounds < 0) {
+      rounds = quick ? 20 : 500;
+    }
+    var unprotected =
+        new ArrayList<>(List.of(new Case("unprotected", program(), scaled(1_000), 0)));
     if (baseline != null) {
-      unprotected.add(new Case("baseline", NodeLauncher.installed(baseline), 1_000, 0));
+      unprotected.add(new Case("baseline", NodeLauncher.installed(baseline), scaled(1_000), 0));
     }
     compare(unprotected, "--no-protect");
     compare(
         List.of(
-            new Case("protected-1000", program(), 1_000, 0),
-            new Case("protected-10000", program(), 10_000, 0),
-            new Case("protected-large", program(), 1_000, 100_000)),
+            new Case("protected-1000", program(), scaled(1_000), 0),
+            new Case("protected-10000", program(), scaled(10_000), 0),
+            new Case("protected-large", program(), scaled(1_000), scaled(100_000))),
         "--protect");
+    measureChecks();
     return 0;
+  }
+
+  private int scaled(int count) {
+    return quick ? count / 10 : count;
+  }
+
+  private void measureChecks() throws IOException, InterruptedException, StatusException {
+    var installs = new ArrayList<>(List.of(bench.home().install()));
+    if (baseline != null) {
+      installs.add(baseline);
+    }
+    // A change that breaks many records takes much longer.
+    int fewRounds = Math.max(1, rounds / 10);
+    try (var costs = new CheckCosts(bench.freshDirectory("guards"))) {
+      costs.start(this, installs);
+      costs.measureInteractive("interactive", rounds);
+      costs.addCustomers(scaled(10_000));
+      costs.measurePrograms(4 * rounds);
+      costs.measureInteractive("interactive-zones", rounds);
+    }
+    try (var costs = new CheckCosts(bench.freshDirectory("guards"))) {
+      costs.start(this, installs);
+      costs.addAliases(scaled(100_000));
+      costs.measureInteractive("interactive-aliases", fewRounds);
+    }
+    try (var costs = new CheckCosts(bench.freshDirectory("guards"))) {
+      costs.start(this, installs);
+      costs.measureApply(scaled(5_000));
+    }
   }
 
   private void compare(List<Case> cases, String protection)
@@ -85,7 +122,7 @@ public final class GuardsBench extends ClusterBenchCommand {
           swarmctl(cluster.node(0), "zone", "import", ZONE, file.toString());
         }
         swarmctl(cluster.node(0), "zone", "set", ZONE, protection);
-        fill(cluster, each.zones());
+        fill(cluster, each.zones(), CUSTOMER);
       }
       run(clusters, 0);
       run(clusters, rounds)
@@ -107,14 +144,15 @@ public final class GuardsBench extends ClusterBenchCommand {
     return lines;
   }
 
-  private static void fill(BenchCluster cluster, int count)
+  /// Creates zones with the same text.
+  static void fill(BenchCluster cluster, int count, String text)
       throws IOException, InterruptedException {
     for (int first = 0; first < count; first += ZONES_PER_EDIT) {
       cluster.edit(
           RecordEdits.create(
-              IntStream.range(first, first + ZONES_PER_EDIT)
+              IntStream.range(first, Math.min(count, first + ZONES_PER_EDIT))
                   .boxed()
-                  .collect(Collectors.toMap(number -> "z" + number + ".example.", _ -> CUSTOMER))));
+                  .collect(Collectors.toMap(number -> "z" + number + ".example.", _ -> text))));
     }
   }
 
