@@ -190,7 +190,9 @@ final class Step {
     if (edit.startsWith("operations") || edit.startsWith("roll_back") || edit.startsWith("undo")) {
       predict(id, preview);
     }
+    var findings = new FindingsCheck(cluster, id, ClusterFindings.Input.RECORDS);
     replies = all(at.admin().edit(request.build()));
+    findings.compare(replies);
     return outcome();
   }
 
@@ -205,15 +207,19 @@ final class Step {
   }
 
   EditProgress commitImport(ImportHeader.Builder header, String text) throws Exception {
+    var findings = new FindingsCheck(cluster, header.getOrigin(), ClusterFindings.Input.ZONE_FILE);
     replies =
         at.importWithProgress(header.setRequestId(at.requestId()).setReportWarnings(true), text);
+    findings.compare(replies);
     return outcome();
   }
 
   /// Previews the restore of a zone stream, and sends it with a new request ID.
   EditProgress sendStream(ImportHeader.Builder header, ByteString stream) throws Exception {
     preview = at.planStream(header, stream);
+    var findings = new FindingsCheck(cluster, header.getOrigin(), ClusterFindings.Input.ZONE_FILE);
     replies = at.streamReplies(header.setRequestId(at.requestId()).setReportWarnings(true), stream);
+    findings.compare(replies);
     return outcome();
   }
 
