@@ -171,6 +171,7 @@ public final class ApplyCommand extends PreviewCommand {
   ExitCode finish(CommandSession session) throws InterruptedException {
     edit.enforceStrict(session);
     var order = new ImportOrder(changedZones());
+    order.reportCycles(session);
     if (settings.isEmpty()) {
       order.requireNoUpdatesBeforeOverlays(session);
     }

@@ -10,36 +10,38 @@ import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
 
-/// Sorts zones topologically. The zones of one layer depend only on those of earlier layers, unless
-/// they form a cycle.
+/// Sorts zones topologically. The zones of one layer depend only on those of earlier layers. Each
+/// zone of a cycle gets its own layer, so that the rest can be skipped if one fails.
 final class DependencyLayers {
   /// The unplaced zones, each with the unplaced zones that it depends on.
   private final SequencedMap<String, Set<String>> waiting = new LinkedHashMap<>();
 
   private final Map<String, List<String>> dependents = new HashMap<>();
 
-  private DependencyLayers() {}
+  final List<List<String>> layers = new ArrayList<>();
+  final List<List<String>> cycles = new ArrayList<>();
 
   /// @param dependencies the zones with their predecessors; other predecessors are ignored
-  static List<List<String>> of(SequencedMap<String, List<String>> dependencies) {
-    var sorter = new DependencyLayers();
-    var layer = new ArrayList<String>();
-    dependencies.forEach((zone, all) -> {
-      var earlier = new LinkedHashSet<>(all);
+  DependencyLayers(SequencedMap<String, List<String>> dependencies) {
+    List<String> ready = new ArrayList<>();
+    for (var zone : dependencies.entrySet()) {
+      var earlier = new LinkedHashSet<>(zone.getValue());
       earlier.retainAll(dependencies.keySet());
-      sorter.waiting.put(zone, earlier);
+      waiting.put(zone.getKey(), earlier);
       earlier.forEach(
-          it -> sorter.dependents.computeIfAbsent(it, _ -> new ArrayList<>()).add(zone));
+          it -> dependents.computeIfAbsent(it, _ -> new ArrayList<>()).add(zone.getKey()));
       if (earlier.isEmpty()) {
-        layer.add(zone);
+        ready.add(zone.getKey());
       }
-    });
-    var layers = new ArrayList<List<String>>();
-    for (List<String> next = layer; !sorter.waiting.isEmpty(); ) {
-      layers.add(next.isEmpty() ? sorter.findCycle() : next);
-      next = sorter.place(layers.getLast());
     }
-    return layers;
+    while (!waiting.isEmpty()) {
+      if (ready.isEmpty()) {
+        cycles.add(findCycle());
+        ready = List.of(cycles.getLast().getFirst());
+      }
+      layers.add(ready);
+      ready = place(ready);
+    }
   }
 
   /// Returns the zones that no longer wait for any other.

@@ -68,17 +68,32 @@ final class ImportOrder {
     var steps = new ArrayList<List<ZoneFilePlan>>();
     for (var phase : phases.values()) {
       var files = new HashMap<String, ZoneFilePlan>();
-      var dependencies = new LinkedHashMap<String, List<String>>();
-      for (var file : phase) {
-        var summary = file.plan().summary();
-        files.put(summary.getOrigin(), file);
-        dependencies.put(summary.getOrigin(), summary.getDependsOnList());
-      }
-      for (var layer : DependencyLayers.of(dependencies)) {
+      phase.forEach(file -> files.put(file.plan().summary().getOrigin(), file));
+      for (var layer : sorted(phase).layers) {
         steps.add(layer.stream().map(files::get).map(Objects::requireNonNull).toList());
       }
     }
     return steps;
+  }
+
+  private static DependencyLayers sorted(List<ZoneFilePlan> phase) {
+    var dependencies = new LinkedHashMap<String, List<String>>();
+    for (var file : phase) {
+      dependencies.put(file.plan().summary().getOrigin(), file.plan().summary().getDependsOnList());
+    }
+    return new DependencyLayers(dependencies);
+  }
+
+  /// No order is safe for a cycle, such as a move to a new host together with the removal of the
+  /// old one. New zones have no clients yet.
+  void reportCycles(CommandSession session) {
+    for (var phase : phases.values()) {
+      for (var cycle : sorted(phase.stream().filter(file -> !isNew(file)).toList()).cycles) {
+        session.note(
+            "the changes of %s depend on each other, so some answers fail until all of them are committed; to avoid this, remove the old records in a later run"
+                .formatted(String.join(", ", cycle)));
+      }
+    }
   }
 
   boolean hasFailure() {

@@ -75,7 +75,9 @@ public final class EditRunner implements EditSubmitter.Listener {
       return plan(call);
     }
     if (options.isStrict()) {
-      var refused = call.plan(session.withoutText()).refused();
+      var preview = call.plan(session.withoutText());
+      afterPreview(preview.summary());
+      var refused = preview.refused();
       // The preview of a retry can be rejected because the first attempt was applied.
       if (refused != null && !call.hasUserRequestId()) {
         return finish(new SubmissionResult.Rejected(refused), call.requestId());

@@ -50,7 +50,7 @@ final class ChangeAssessor {
     var broken = new ArrayList<>(inquiry.hiddenHosts());
     if (!inquiry.suspects().isEmpty()) {
       inquiry.suspects().forEach(change -> stored.examined().lookedUp().add(change.owner()));
-      var changed = plan.find(zone).orElseThrow();
+      var changed = plan.find(inquiry.changed()).orElseThrow();
       broken.addAll(new BrokenAnswers(findings, changed, limits).find(inquiry.suspects()));
     }
 

@@ -207,16 +207,19 @@ public final class EffectPreview {
             state.recentDeletions(zone),
             context.clock().millis());
     var analysis = new ImpactAnalysis(state, plan, check, before, after.orElse(null), COMPARED_MAX);
-    return assess(state, check, edit.map(analysis::ofEdit).orElseGet(analysis::ofWholeZone));
+    var impact = edit.map(analysis::ofEdit).orElseGet(analysis::ofWholeZone);
+    return assess(state, check, after.orElse(before).id(), impact);
   }
 
-  private Verdict assess(GroupContents state, GuardCheck check, ChangeImpact analysis)
+  private Verdict assess(
+      GroupContents state, GuardCheck check, ZoneId changed, ChangeImpact analysis)
       throws InterruptedException {
     var zone = check.protection().zone();
     var statistics = new AnswerUsage(context, zone);
     var assessment =
         assessor.assess(
-            analysis.inquiry(check.protection(), usageKeys(analysis.losses())), statistics);
+            analysis.inquiry(check.protection(), changed, usageKeys(analysis.losses())),
+            statistics);
     var impact = analysis.with(assessment);
     var all = Stream.concat(impact.losses().stream(), impact.others().stream()).toList();
     var byRRset = new HashMap<>(statistics.read(usageKeys(impact.others())).byRRset());
@@ -260,16 +263,17 @@ public final class EffectPreview {
     boolean passes = isGuarded && effects.getRefusalsCount() == 0;
     return new Verdict(
         effects.build(),
-        passes && check.applies(Guard.IN_USE) ? guardWarning(check, analysis) : "");
+        passes && check.applies(Guard.IN_USE) ? guardWarning(check, changed, analysis) : "");
   }
 
   /// The leader examines only the open questions of the guards, and not every lost answer.
-  private String guardWarning(GuardCheck check, ChangeImpact impact) throws InterruptedException {
+  private String guardWarning(GuardCheck check, ZoneId changed, ChangeImpact impact)
+      throws InterruptedException {
     var assessment =
         check.openQuestions(impact).isEmpty()
             ? Assessment.NONE
             : assessor.assessWithGaps(
-                impact.inquiry(check.protection(), check.neededUsage(impact)),
+                impact.inquiry(check.protection(), changed, check.neededUsage(impact)),
                 new AnswerUsage(context, check.protection().zone()));
     return check.warning(impact.with(assessment), assessment.usage());
   }

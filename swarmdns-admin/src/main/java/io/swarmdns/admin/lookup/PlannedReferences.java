@@ -2,6 +2,7 @@ package io.swarmdns.admin.lookup;
 
 import io.swarmdns.authority.guard.Dependencies;
 import io.swarmdns.authority.guard.RecordTarget;
+import io.swarmdns.authority.settings.ViewSettings;
 import io.swarmdns.authority.state.PlannedZone;
 import io.swarmdns.authority.state.PlannedZone.Side;
 import io.swarmdns.authority.state.PlannedZones;
@@ -23,7 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /// The references as they are after a request: the stored ones, without those that the request
-/// removes, and with those that it adds to existing zones. Not thread-safe.
+/// removes, and with those that it adds. Not thread-safe.
 public final class PlannedReferences {
   private final StoredNames stored;
   private final PlannedZones plan;
@@ -34,16 +35,23 @@ public final class PlannedReferences {
     this.stored = stored;
     this.plan = plan;
     for (var zone : plan.allZones()) {
-      // The records of a new zone have no use yet.
-      if (zone.kind() != PlannedZone.Kind.CREATED) {
-        zone.changes().forEach(change -> add(zone, change));
-      }
+      usageZone(zone).ifPresent(id -> zone.changes().forEach(change -> add(zone, id, change)));
     }
   }
 
-  private void add(PlannedZone zone, RRsetChange change) {
-    var before = references(zone, change, Side.BEFORE);
-    var after = references(zone, change, Side.AFTER);
+  /// The use of a new zone's records has so far been counted in the zone that it takes them from.
+  /// Without such a zone, they have no use yet.
+  private Optional<ZoneId> usageZone(PlannedZone zone) {
+    var id = zone.id();
+    return zone.exists(Side.BEFORE)
+        ? Optional.of(id)
+        : ViewSettings.views(stored.context().clusterSettings())
+            .closest(id.view(), id.origin(), other -> plan.exists(other, Side.BEFORE));
+  }
+
+  private void add(PlannedZone zone, ZoneId usageZone, RRsetChange change) {
+    var before = references(zone, usageZone, change, Side.BEFORE);
+    var after = references(zone, usageZone, change, Side.AFTER);
     before.stream().filter(each -> !after.contains(each)).map(this::key).forEach(removed::add);
     for (var reference : after) {
       if (!before.contains(reference)) {
@@ -54,7 +62,8 @@ public final class PlannedReferences {
     }
   }
 
-  private Set<NameReference> references(PlannedZone zone, RRsetChange change, Side side) {
+  private Set<NameReference> references(
+      PlannedZone zone, ZoneId usageZone, RRsetChange change, Side side) {
     var data = side == Side.BEFORE ? change.before() : change.after();
     var records = new ArrayList<>(Dependencies.of(change, data));
     if (data != null && RrType.isPseudo(change.type()) && plan.isJudgedHere(zone.id())) {
@@ -64,7 +73,7 @@ public final class PlannedReferences {
                   .ifPresent(source -> records.addAll(RecordTarget.ofSource(version, source))));
     }
     var references = new HashSet<NameReference>();
-    records.forEach(record -> references.add(ReferenceSearch.reference(zone.id(), record).build()));
+    records.forEach(record -> references.add(ReferenceSearch.reference(usageZone, record).build()));
     return references;
   }
 
@@ -74,22 +83,17 @@ public final class PlannedReferences {
     return reference.toBuilder()
         .setType(isSource ? "CNAME" : reference.getType())
         .clearRdata()
+        .clearInherited()
         .build();
   }
 
-  /// Also matches the copies in the overlays that follow their base zones later.
+  /// Also matches the copies that overlays inherit. An equal reference may be added elsewhere, for
+  /// example in a new child zone.
   public boolean isRemoved(NameReference reference) {
-    var zone = ZoneId.parse(reference.getZone());
-    var changed = plan.find(zone).isPresent() ? zone : ZoneId.of(zone.origin());
-    return removed.contains(key(reference.toBuilder().setZone(changed.toString()).build()))
-        && !isAdded(reference);
-  }
-
-  /// One alias can replace another one with the same target.
-  private boolean isAdded(NameReference reference) {
-    return addedByTarget
-        .getOrDefault(DomainName.parse(reference.getTarget()), List.of())
-        .contains(reference);
+    var base = ZoneId.of(ZoneId.parse(reference.getZone()).origin()).toString();
+    return removed.contains(key(reference))
+        || (reference.getInherited()
+            && removed.contains(key(reference.toBuilder().setZone(base).build())));
   }
 
   /// Like [StoredNames#search]. The added references appear in the reply of group 0.

@@ -9,6 +9,7 @@ import io.swarmdns.proto.NameReference;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.OverlayRules;
 import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.RecordTypes;
@@ -106,7 +107,7 @@ final class ReferenceSearch {
                   && SourceRecord.isDerived(zone, record.owner(), record.type());
           if (isWanted && !isSkipped && !records.isOccluded(record.owner())) {
             int count = counts.merge(target, 1, Integer::sum);
-            add(zone.id(), record, count, limit(zone.id(), owner, target));
+            add(zone, record, count, limit(zone.id(), owner, target));
           }
         };
     index
@@ -114,6 +115,16 @@ final class ReferenceSearch {
         .ifPresentOrElse(
             owners -> owners.forEach(name -> records.at(name).forEach(visitor)),
             () -> records.forEach(visitor));
+  }
+
+  /// A derived record follows its source record.
+  private static boolean isInherited(ZoneVersion zone, RecordTarget record) {
+    int type =
+        SourceRecord.at(zone, record.owner())
+            .filter(_ -> SourceRecord.isDerived(zone, record.owner(), record.type()))
+            .map(SourceRecord::type)
+            .orElse(record.type());
+    return OverlayRules.isInherited(zone, record.owner(), type);
   }
 
   static NameReference.Builder reference(ZoneId zone, RecordTarget record) {
@@ -125,12 +136,12 @@ final class ReferenceSearch {
         .addAllTargetTypes(record.spfTypes());
   }
 
-  private void add(ZoneId zone, RecordTarget record, int count, int limit) {
+  private void add(ZoneVersion zone, RecordTarget record, int count, int limit) {
     rdataBytes += isForCheck && count <= limit ? record.rdata().size() : 0;
     if (reply.getReferencesCount() >= TOTAL_MAX || rdataBytes > RDATA_BYTES_MAX) {
       reply.setIncomplete(true);
     } else if (count <= limit) {
-      var reference = reference(zone, record);
+      var reference = reference(zone.id(), record).setInherited(isInherited(zone, record));
       reply.addReferences(isForCheck ? reference.setRdata(record.rdata()) : reference);
     } else if (count == limit + 1) {
       reply.addTruncated(record.target().toString());

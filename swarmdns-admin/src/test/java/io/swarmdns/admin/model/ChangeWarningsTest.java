@@ -96,6 +96,18 @@ class ChangeWarningsTest extends SettingsFilesFixture {
   }
 
   @Test
+  void anOverrideThatAPublicChildZoneHidesGetsAWarning() throws Exception {
+    ctl(0, "view create office --from 10.0.0.0/8");
+    ctl(0, "zone create a.test --view office --overlay");
+    ctl(0, "zone create vpn.a.test --ns ns.example.");
+    ctl(0, "record add a.test vpn NS ns.example. --strict");
+    ctl(0, "record delete a.test vpn NS");
+    assertMentions(
+        ctl(3, "record add a.test..office vpn A 10.0.0.1 --strict"),
+        "are not served, because the public zone vpn.a.test. answers instead");
+  }
+
+  @Test
   void noWarningRevealsAHiddenZone() throws Exception {
     ctl(0, "zone create corp.a.test --private --ns ns.example.");
     ctl(0, "record add corp.a.test db A 10.0.0.1");

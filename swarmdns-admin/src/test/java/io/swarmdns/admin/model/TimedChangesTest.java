@@ -207,7 +207,8 @@ class TimedChangesTest extends SettingsFilesFixture {
 
     var id = timed("record set a.test www A 192.0.2.9 --at " + in(5));
     pass(6);
-    assertMentions(ctl(0, "zone rollback a.test --yes"), "change cancel");
+    assertMentions(ctl(3, "zone rollback a.test --yes"), "is a scheduled step");
+    assertMentions(ctl(0, "zone rollback a.test 4 --yes"), "change cancel");
     pass(1);
     assertEquals("3600 192.0.2.1", www());
     assertStopped("undo");

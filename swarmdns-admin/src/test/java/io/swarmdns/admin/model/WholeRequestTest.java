@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Rcode;
@@ -123,6 +124,70 @@ class WholeRequestTest extends SettingsFilesFixture {
         ctl(0, "apply ~/dns --yes --strict --group " + group), "dev.a.test.", "a.test.");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          mail MX 10 typo.b.test. | blue A 192.0.2.7;mx A 192.0.2.9 | mail.dev.a.test. MX breaks
+          mail MX 10 mx.b.test.   | blue A 192.0.2.7                | needed by mail.dev.a.test. MX
+          """)
+  void recordsKeepTheirUseWhenTheyMoveIntoAChildZone(String child, String hosts, String refusal)
+      throws Exception {
+    start(0);
+    zone("a.test", "app CNAME blue.b.test.\nmail.dev MX 10 mx.b.test.");
+    zone("b.test", "blue A 192.0.2.7\nmx A 192.0.2.9");
+    ctl(0, "apply ~/dns --yes --override in-use");
+    cluster.advanceTo(cluster.hour(2));
+    for (var node : cluster.nodes()) {
+      node.query("mail.dev.a.test.", Type.MX, Model.Client.OUTSIDE);
+    }
+    zone("a.test", "app CNAME blue.b.test.\ndev NS ns.example.");
+    zone("dev.a.test", child);
+    zone("b.test", hosts.replace(';', '\n'));
+    assertMentions(apply(3), refusal);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--ns ns.example., 3", "--overlay, 0"})
+  void aViewLosesAReferenceOnlyIfItInheritsIt(String kind, int code) throws Exception {
+    start(0);
+    ctl(0, "view create office --from 10.0.0.0/8");
+    ctl(0, "zone create a.test --view office --override in-use " + kind);
+    if (code != 0) {
+      ctl(0, "record set a.test..office app CNAME blue.b.test.");
+    }
+    for (var node : cluster.nodes()) {
+      node.query("app.a.test.", Type.A, Model.Client.trustedFor("a.test..office"));
+    }
+    zone("a.test", "app CNAME green.b.test.\napi.dev A 192.0.2.20");
+    zone("b.test", "green A 192.0.2.8");
+    assertEquals(
+        code != 0, apply(code).contains("needed by app.a.test. CNAME in zone a.test..office"));
+  }
+
+  @Test
+  void theOrderFollowsAnUnchangedAlias() throws Exception {
+    start(0);
+    ctl(0, "zone create c.test --ns ns.example. --group " + ModelCluster.LAST_GROUP);
+    ctl(0, "record add c.test hop CNAME red.b.test.");
+    zone("a.test", "app CNAME hop.c.test.\napi.dev A 192.0.2.20");
+    zone("b.test", HOSTS + "red A 192.0.2.9");
+    assertCommittedInOrder(apply(0), "b.test.", "a.test.");
+  }
+
+  @Test
+  void aRecentRRsetMustGiveItsAnswerBackToTheWildcard() throws Exception {
+    start(0);
+    ctl(0, "record add a.test * A 192.0.2.1");
+    cluster.advanceTo(cluster.hour(2));
+    ctl(0, "record add a.test shop A 192.0.2.2");
+    use("shop.a.test.");
+    ctl(0, "record delete a.test shop A --dry-run");
+    ctl(0, "record add a.test shop TXT text");
+    assertMentions(ctl(3, "record delete a.test shop A"), "shop.a.test. A becomes NODATA");
+  }
+
   /// Each zone needs the other one's change first.
   private void planCycle() throws Exception {
     start(0);
@@ -133,7 +198,7 @@ class WholeRequestTest extends SettingsFilesFixture {
   @Test
   void aPlanThatHasPassedIsNotRefusedForItsIntermediateStates() throws Exception {
     planCycle();
-    apply(0);
+    assertMentions(apply(0), "the changes of a.test., b.test. depend on each other");
     assertMentions(ctl(0, "zone history a.test") + ctl(0, "zone history b.test"), PLAN_MARK);
   }
 

@@ -86,6 +86,10 @@ public final class ChangeSelector {
     if (ChangeSources.isDynamicUpdate(last)) {
       throw refused(subject + ", is a dynamic update", candidates());
     }
+    // The user may mean this step, or a change that was requested after the timed change.
+    if (new TimedHistory(undo::data).isScheduledStep(last)) {
+      throw refused(subject + ", is a scheduled step", candidates());
+    }
     return last;
   }
 

@@ -76,7 +76,8 @@ record GuardEvidence(
       var assessment =
           needed.isEmpty()
               ? Assessment.NONE
-              : review.assess(impact.inquiry(check.protection(), check.neededUsage(impact)));
+              : review.assess(
+                  impact.inquiry(check.protection(), each.getKey(), check.neededUsage(impact)));
       entries.put(each.getKey(), new Entry(impact, needed, assessment));
     }
     return new GuardEvidence(entries, begun, review.examinedNames(), rounds + 1);

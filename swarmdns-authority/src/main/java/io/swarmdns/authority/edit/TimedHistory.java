@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 /// @param data returns the authored changes of a history record
 record TimedHistory(Function<HistoryRecord, List<RRsetChange>> data) {
 
+  /// Steps are due by the clocks of most nodes, whereas the history has the leader's time.
+  private static final long CLOCK_SKEW_MILLIS = 2_000;
+
   /// Returns the history records that an undo of one record reverts, newest first. A scheduled
   /// change that has finished is undone as a whole, because undoing one step would leave a lowered
   /// TTL and a stopped change.
@@ -67,6 +70,15 @@ record TimedHistory(Function<HistoryRecord, List<RRsetChange>> data) {
         .flatMap(note -> TimedNotes.parts(note.owner(), note.type(), side.apply(note)).stream())
         .filter(part -> part.id().equals(id))
         .toList();
+  }
+
+  /// Whether the cluster has made a step of a timed change at its due time, rather than on request.
+  boolean isScheduledStep(HistoryRecord step) {
+    var id = changeOf(step);
+    return id.isPresent()
+        && parts(step, id.get(), RRsetChange::before).stream()
+            .anyMatch(part ->
+                !part.isStopped() && part.dueMillis() <= step.getTimeMillis() + CLOCK_SKEW_MILLIS);
   }
 
   /// Returns the ID of the timed change of which a history record is a step. Returns empty if the

@@ -101,9 +101,10 @@ public record ChangeImpact(
   }
 
   /// @param rrsets the RRsets to look up in the statistics, in addition to the broken answers
-  public GuardServices.Inquiry inquiry(Protection protection, Set<RRsetKey> rrsets) {
+  public GuardServices.Inquiry inquiry(
+      Protection protection, ZoneId changed, Set<RRsetKey> rrsets) {
     return new GuardServices.Inquiry(
-        protection, rrsets, youngTexts, recentAdditions, suspects, hiddenHosts);
+        protection, changed, rrsets, youngTexts, recentAdditions, suspects, hiddenHosts);
   }
 
   /// Returns the RRsets that may turn out to be broken.

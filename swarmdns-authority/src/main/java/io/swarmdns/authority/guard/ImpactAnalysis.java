@@ -4,6 +4,7 @@ import io.swarmdns.authority.settings.Guard;
 import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.authority.settings.ViewSettings;
 import io.swarmdns.authority.state.GroupContents;
+import io.swarmdns.authority.state.PlannedZone;
 import io.swarmdns.authority.state.PlannedZone.Side;
 import io.swarmdns.authority.state.PlannedZones;
 import io.swarmdns.authority.state.ZoneTargetLookup;
@@ -197,8 +198,20 @@ public final class ImpactAnalysis {
           });
     } else {
       compareSubtree(after.get().zone.origin());
+      addMovedRecords(after.get().zone);
     }
     return finish();
+  }
+
+  /// A new zone that changes the records that it takes from its parent can give them new errors.
+  private void addMovedRecords(ZoneVersion child) {
+    var lookup = new OwnerLookup(state.hasher());
+    var planned = plan.find(child.id()).filter(_ -> seeksErrors);
+    for (var added : planned.map(PlannedZone::changes).orElse(List.of())) {
+      var owner = added.owner();
+      var old = DerivedData.authored(before.zone, owner, lookup).get(added.type());
+      suspects.add(new RRsetChange(owner, added.type(), old, added.after()), before);
+    }
   }
 
   private void add(RRsetChange change) {
@@ -273,6 +286,37 @@ public final class ImpactAnalysis {
     return added;
   }
 
+  private Set<RRsetKey> recentAdditions() {
+    var added = new HashSet<>(addedWithin(REVERSIBLE, _ -> true));
+    if (!added.isEmpty()) {
+      var recent =
+          new RecentChanges(state, before.zone.id(), check.nowMillis() - REVERSIBLE.toMillis());
+      added.removeIf(rrset -> losesWildcardAnswer(rrset, recent));
+    }
+    return added;
+  }
+
+  /// Whether a wildcard gave the answer before the name was added, and will not give it again.
+  private boolean losesWildcardAnswer(RRsetKey rrset, RecentChanges recent) {
+    var owner = DomainName.parse(rrset.getOwner());
+    int type = RecordTypes.parse(rrset.getType()).orElseThrow();
+    var types = DerivedData.authored(before.zone, owner, new OwnerLookup(state.hasher())).keySet();
+    boolean isOldName =
+        types.stream()
+            .anyMatch(each ->
+                !SigningPlan.isOurs(each, /* atApex= */ false) && !recent.wasAdded(owner, each));
+    if (isOldName || after.filter(zone -> zone.names.exists(owner)).isEmpty()) {
+      return false;
+    }
+    return owner
+        .upwards()
+        .skip(1)
+        .takeWhile(above -> above.isAtOrBelow(before.zone.origin()))
+        .flatMap(above -> Dependencies.below(above).stream())
+        .map(before::rrsets)
+        .anyMatch(wildcard -> wildcard.containsKey(type) || wildcard.containsKey(RrType.CNAME));
+  }
+
   private void compareSubtree(DomainName top) {
     answers.addSubtree(top);
     if (after
@@ -308,7 +352,7 @@ public final class ImpactAnalysis {
         || Placeholders.isSuspended(before.zone) != Placeholders.isSuspended(after.get().zone)) {
       compareSubtree(after.orElse(before).zone.origin());
     }
-    var recentAdditions = addedWithin(REVERSIBLE, _ -> true);
+    var recentAdditions = recentAdditions();
     var youngTexts =
         addedWithin(
             CHALLENGE_AGE_MAX,

@@ -31,6 +31,7 @@ public interface GuardServices {
 
   /// The questions about the change of one zone that need statistics or other zones.
   ///
+  /// @param changed the protected zone, or a new zone that takes over some of its names
   /// @param possibleChallenges the TXT RRsets that are exempt if an ACME challenge is delegated to
   ///   them
   /// @param recentAdditions the RRsets that are exempt unless a remaining record refers to them
@@ -39,6 +40,7 @@ public interface GuardServices {
   ///   in use needs them
   record Inquiry(
       Protection protection,
+      ZoneId changed,
       Set<RRsetKey> rrsets,
       Set<RRsetKey> possibleChallenges,
       Set<RRsetKey> recentAdditions,

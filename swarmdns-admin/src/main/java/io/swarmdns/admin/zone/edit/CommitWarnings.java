@@ -1,10 +1,10 @@
 package io.swarmdns.admin.zone.edit;
 
 import io.grpc.Deadline;
-import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.lookup.NameLookups;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.admin.rpc.Diagnostics;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.state.PlannedZone.Kind;
@@ -61,8 +61,9 @@ record CommitWarnings(AdminContext context, GroupContext group, NameLookups look
           .of(plan, request.input())
           .values()
           .forEach(warnings::addAll);
-    } catch (StatusRuntimeException e) {
-      warnings.add(notChecked(String.valueOf(e.getStatus().getDescription())));
+    } catch (RuntimeException e) {
+      // The change must still be reported as committed.
+      warnings.add(notChecked(String.valueOf(CallExecutor.status(e).getDescription())));
     }
     return warnings;
   }

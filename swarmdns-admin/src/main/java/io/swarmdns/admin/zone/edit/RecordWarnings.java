@@ -4,6 +4,8 @@ import io.swarmdns.authority.acl.PrivateChildren;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.problem.Remedy;
+import io.swarmdns.authority.settings.ViewSettings;
+import io.swarmdns.authority.state.ZoneTargetLookup;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.input.ReverseNames;
@@ -52,6 +54,7 @@ record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
             .toList();
     return Stream.of(
             privateChildren().flatMap(child -> publicRecords(child, written)),
+            belowPublicChild(written),
             changes.stream()
                 .filter(change -> change.type() == AliasFamilies.FIXED && change.before() == null)
                 .map(this::fixedFamily),
@@ -65,6 +68,35 @@ record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
                 .filter(_ ->
                     changes.stream().anyMatch(change -> change.type() == AutomaticPtrs.SOURCES)))
         .flatMap(Function.identity());
+  }
+
+  /// A credential for the public zone can create a child zone before an internal record exists
+  /// there.
+  private Stream<Problem> belowPublicChild(List<DomainName> names) {
+    if (zone.id().isInDefaultView() && !zone.isPrivate()) {
+      return Stream.empty();
+    }
+    var settings = locator.settings().get();
+    var lookup = new ZoneTargetLookup(zone, hasher);
+    for (var name : names) {
+      var child =
+          ViewSettings.views(settings)
+              .closest(zone.id().view(), name, locator::isKnown)
+              .filter(id -> id.isInDefaultView() && !settings.isPrivate(id))
+              .filter(id -> id.origin().labelCount() > zone.origin().labelCount());
+      if (child.isPresent()
+          && lookup.match(name).answers()
+          && !authoredInside(child.get(), List.of(name)).isEmpty()) {
+        return Stream.of(
+            Problem.unlisted(
+                    "record",
+                    "the records of %s in %s are not served, because the public zone %s answers instead"
+                        .formatted(name, zone.id(), child.get()),
+                    Remedy.clause("delete that zone, or give it an overlay with these records"))
+                .inZone(zone.id()));
+      }
+    }
+    return Stream.empty();
   }
 
   private Problem fixedFamily(RRsetChange mark) {

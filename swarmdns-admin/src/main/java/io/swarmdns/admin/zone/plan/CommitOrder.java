@@ -1,7 +1,9 @@
 package io.swarmdns.admin.zone.plan;
 
+import io.swarmdns.admin.lookup.ClusterView;
+import io.swarmdns.admin.lookup.StoredNames;
 import io.swarmdns.authority.guard.Dependencies;
-import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.guard.RecordTarget;
 import io.swarmdns.authority.settings.ViewSettings;
 import io.swarmdns.authority.state.PlannedZone;
 import io.swarmdns.authority.state.PlannedZone.Kind;
@@ -12,10 +14,12 @@ import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.view.Views;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /// Finds the zones of a plan that must be committed before others, so that no answer breaks in
 /// between: a target appears before its references and disappears after them, and a child zone
@@ -23,6 +27,8 @@ import java.util.TreeSet;
 final class CommitOrder {
   private final PlannedZones plan;
   private final Views views;
+  private final ClusterView before;
+  private final ClusterView after;
   private final Map<ZoneId, Set<ZoneId>> predecessors = new HashMap<>();
 
   /// The names at which each zone gains or loses an RRset.
@@ -30,9 +36,12 @@ final class CommitOrder {
 
   private final Map<ZoneId, Set<DomainName>> lost = new HashMap<>();
 
-  CommitOrder(Settings settings, PlannedZones plan) {
+  /// @param isReadable selects the zones through which aliases are followed
+  CommitOrder(StoredNames stored, PlannedZones plan, Predicate<ZoneId> isReadable) {
     this.plan = plan;
-    views = ViewSettings.views(settings);
+    views = ViewSettings.views(stored.context().clusterSettings());
+    before = new ClusterView(stored, plan, Side.BEFORE, isReadable);
+    after = new ClusterView(stored, plan, Side.AFTER, isReadable);
     for (var zone : plan.allZones()) {
       for (var change : zone.changes()) {
         if (change.before() == null || change.after() == null) {
@@ -58,17 +67,35 @@ final class CommitOrder {
             .flatMap(above -> holder(id, above, Side.BEFORE));
     parent.ifPresent(it -> add(id, it));
     for (var change : zone.changes()) {
-      for (var record : Dependencies.added(change)) {
-        holder(id, record.target(), Side.AFTER)
-            .filter(it -> !parent.equals(Optional.of(it)) && answers(gained, it, record.target()))
-            .ifPresent(it -> add(it, id));
+      // Each node reports the predecessors of its own zones only.
+      if (plan.isJudgedHere(id)) {
+        for (var name : chains(after, id, Dependencies.added(change))) {
+          holder(id, name, Side.AFTER)
+              .filter(it -> !parent.equals(Optional.of(it)) && answers(gained, it, name))
+              .ifPresent(it -> add(it, id));
+        }
       }
-      for (var record : Dependencies.added(change.inverted())) {
-        holder(id, record.target(), Side.BEFORE)
-            .filter(it -> answers(lost, it, record.target()))
-            .ifPresent(it -> add(id, it));
+      if (!lost.isEmpty()) {
+        for (var name : chains(before, id, Dependencies.added(change.inverted()))) {
+          holder(id, name, Side.BEFORE)
+              .filter(it -> answers(lost, it, name))
+              .ifPresent(it -> add(id, it));
+        }
       }
     }
+  }
+
+  /// Returns the targets of some records, and the names to which their aliases lead.
+  private static Set<DomainName> chains(ClusterView view, ZoneId from, List<RecordTarget> records) {
+    var names = new HashSet<DomainName>();
+    for (var record : records) {
+      var name = record.target();
+      for (int hops = 0; hops < ClusterView.HOPS_MAX && names.add(name); hops++) {
+        var next = view.lookUp(from, name).state().getNext();
+        name = next.isEmpty() ? name : DomainName.parse(next);
+      }
+    }
+    return names;
   }
 
   /// Returns the planned zone that answers a name for the clients of another zone. The base zone

@@ -2,6 +2,7 @@ package io.swarmdns.admin.zone.plan;
 
 import io.swarmdns.admin.guard.EffectPreview;
 import io.swarmdns.admin.lookup.RemoteZoneReader;
+import io.swarmdns.admin.lookup.StoredNames;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
@@ -49,7 +50,11 @@ final class PlanCheck {
       for (var difference : differences) {
         add(plan, difference).ifPresent(locals::add);
       }
-      var order = new CommitOrder(context.clusterSettings(), plan);
+      var order =
+          new CommitOrder(
+              new StoredNames(context, groups.lookups(), Optional.empty()),
+              plan,
+              actor.scope().readable(context.clusterSettings(), actor.apiKey()));
       plan.addInheritance();
       var warnings =
           new ChangeWarnings(context, groups.lookups(), actor)

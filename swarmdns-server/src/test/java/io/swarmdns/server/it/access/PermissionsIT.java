@@ -41,6 +41,7 @@ import io.swarmdns.proto.NameListRequest;
 import io.swarmdns.proto.NameListsGrpc;
 import io.swarmdns.proto.NodeRequest;
 import io.swarmdns.proto.PeerGrpc;
+import io.swarmdns.proto.PlanPart;
 import io.swarmdns.proto.PoolSpec;
 import io.swarmdns.proto.PutPoolRequest;
 import io.swarmdns.proto.PutSteeringPolicyRequest;
@@ -55,6 +56,7 @@ import io.swarmdns.proto.StatusRequest;
 import io.swarmdns.proto.SteeringName;
 import io.swarmdns.proto.SteeringPolicySpec;
 import io.swarmdns.proto.TimedEditRequest;
+import io.swarmdns.proto.ZoneDifference;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.server.it.TestCluster;
 import io.swarmdns.server.it.TestNode;
@@ -434,6 +436,8 @@ class PermissionsIT {
           ImportRequest.newBuilder()
               .setHeader(ImportHeader.newBuilder().setOrigin(zone).setRequestId(requestId()))
               .build();
+      case PlanPart _ ->
+          PlanPart.newBuilder().addZones(ZoneDifference.newBuilder().setOrigin(zone)).build();
       case SteeringName _ -> SteeringName.newBuilder().setName("none").setZone(zone).build();
       case SetTargetStateRequest _ ->
           SetTargetStateRequest.newBuilder().setName("none").setZone(zone).build();

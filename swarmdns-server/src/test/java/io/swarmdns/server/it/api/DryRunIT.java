@@ -18,6 +18,7 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -27,9 +28,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -87,7 +90,7 @@ class DryRunIT {
         if (!entry.startsWith("!")) {
           boolean hasPreview =
               operation.getValue().get("parameters").toString().contains("\"dry_run\"");
-          var response = ApiClient.send(asJson(api, line));
+          var response = sendWhenReady(api, line);
           if (response.statusCode() >= 300 || status != (hasPreview ? 200 : 422)) {
             invalid.add(line + ": " + status + ", " + response.body());
           }
@@ -151,6 +154,19 @@ class DryRunIT {
     var name = UUID.randomUUID().toString();
     api.expect(200, "PUT keys/" + name + " {}");
     return name;
+  }
+
+  /// A request can find that the cluster is still signing the zone of an earlier one.
+  private static HttpResponse<String> sendWhenReady(ApiClient api, String line) throws Exception {
+    var response = new AtomicReference<HttpResponse<String>>();
+    Poll.until(
+        "the cluster is ready for " + line,
+        () -> {
+          response.set(ApiClient.send(asJson(api, line)));
+          return response.get().statusCode() != 422
+              || !response.get().body().contains("retry later");
+        });
+    return Objects.requireNonNull(response.get());
   }
 
   /// The cluster signs and refreshes zones meanwhile, so only the entries of the test's key count.
