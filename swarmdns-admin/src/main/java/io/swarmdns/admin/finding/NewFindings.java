@@ -156,7 +156,7 @@ public final class NewFindings {
     var oldMessages = new HashSet<ZoneFinding>();
     var oldErrors = new HashSet<CheckFinding.Cause>();
     for (var finding : old.all()) {
-      oldMessages.add(finding.message());
+      oldMessages.add(withoutAdvice(finding));
       if (finding.isError()) {
         oldErrors.add(finding.cause());
       }
@@ -164,13 +164,18 @@ public final class NewFindings {
     for (var finding : next.all()) {
       if (finding.message().getSeverity() == Severity.UNKNOWN) {
         result.limits().add(finding.message().getMessage());
-      } else if (!oldMessages.contains(finding.message())) {
+      } else if (!oldMessages.contains(withoutAdvice(finding))) {
         result.gained().computeIfAbsent(zone, _ -> new ArrayList<>()).add(finding);
         if (finding.isError() && !oldErrors.contains(finding.cause())) {
           result.newErrors().add(finding);
         }
       }
     }
+  }
+
+  /// A finding is not new if only its advice differs.
+  private static ZoneFinding withoutAdvice(CheckFinding finding) {
+    return finding.message().toBuilder().clearAdvice().build();
   }
 
   private FindingList run(ZoneId zone, BiConsumer<ZoneChecker, Side> check, Side side) {

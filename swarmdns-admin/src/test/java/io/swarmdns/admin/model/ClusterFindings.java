@@ -47,7 +47,9 @@ record ClusterFindings(Set<ZoneFinding> findings) {
     for (var id : zones) {
       if (holder.context.locator().isKnown(ZoneId.parse(id))) {
         var request = CheckZoneRequest.newBuilder().setOrigin(id).setWithoutUsage(true);
-        findings.addAll(holder.admin().checkZone(request.build()).getFindingsList());
+        for (var finding : holder.admin().checkZone(request.build()).getFindingsList()) {
+          findings.add(finding.toBuilder().clearAdvice().build());
+        }
       }
     }
     findings.removeIf(finding -> !CODES.contains(finding.getCode()));

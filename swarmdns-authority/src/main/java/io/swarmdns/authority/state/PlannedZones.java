@@ -83,7 +83,10 @@ public final class PlannedZones implements AutoCloseable {
     if (kind == Kind.CREATED) {
       addEdit(id, kind, changes);
     } else {
-      add(id, kind, Optional.of(changes), () -> edited(copier.get().map(this::own), changes));
+      // The copy has no derived data.
+      Supplier<Optional<ZoneVersion>> steeredCopier =
+          () -> copier.get().map(copy -> steered(own(copy), Optional.empty()));
+      add(id, kind, Optional.of(changes), () -> edited(steeredCopier.get(), changes));
     }
   }
 
@@ -173,8 +176,12 @@ public final class PlannedZones implements AutoCloseable {
     if (after == null || after.equals(versions.before())) {
       return versions;
     }
-    var derived = steering.missing(after, edit);
-    return derived.isEmpty() ? versions : new Versions(versions.before(), branch(after, derived));
+    return new Versions(versions.before(), steered(after, edit));
+  }
+
+  private ZoneVersion steered(ZoneVersion zone, Optional<List<RRsetChange>> edit) {
+    var derived = steering.missing(zone, edit);
+    return derived.isEmpty() ? zone : branch(zone, derived);
   }
 
   private Optional<ZoneVersion> stored(ZoneId id) {

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Repeats the checks of the zone file reader and of typed input on a stored zone, as far as the
@@ -132,7 +133,15 @@ public final class StoredZoneChecks {
     ofRecords.removeIf(isSeveralSpf);
     ofRecords.addAll(ofReader.list());
     var ofZoneFile = new HashSet<>(ofRecords);
-    mail.list().stream().filter(isSeveralSpf).forEach(ofZoneFile::add);
+    // An import does not check the names below a delegation.
+    var checked =
+        ofLoader.list().stream()
+            .filter(isSeveralSpf)
+            .map(Finding::owner)
+            .collect(Collectors.toSet());
+    mail.list().stream()
+        .filter(isSeveralSpf.and(each -> checked.contains(each.owner())))
+        .forEach(ofZoneFile::add);
     ofRecords.addAll(ofPosition.list());
     boolean hasMore =
         Stream.of(ofLoader, ofReader, ofPosition, mail).anyMatch(Findings::hasOmitted);
@@ -167,7 +176,8 @@ public final class StoredZoneChecks {
     // The records of an ALIAS appear only after the commit.
     boolean isEmpty =
         (node == 0 || OwnerNode.rrsetCount(node) == 0) && SourceRecord.at(zone, host).isEmpty();
-    if (isEmpty && lookup.find(zone, wildcard) != 0) {
+    if (isEmpty
+        && (lookup.find(zone, wildcard) != 0 || SourceRecord.at(zone, wildcard).isPresent())) {
       ofPosition.warning(
           host,
           RrType.A,

@@ -26,6 +26,7 @@ import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.ZoneStore;
+import io.swarmdns.zone.store.ZoneVersion;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -78,8 +79,7 @@ public record ChangeWarnings(
           var shown = new ArrayList<>(gained);
           removeInherited(id, shown, findings.gained());
           if (plan.isJudgedHere(id)) {
-            if (input == Input.ZONE_FILE
-                && plan.find(id).orElseThrow().kind() != PlannedZone.Kind.INHERITED) {
+            if (input == Input.ZONE_FILE && !inheritsChanges(plan, id)) {
               shown.removeIf(CheckFinding::isOfZoneFile);
             }
             if (!isReadable.test(id)) {
@@ -105,6 +105,13 @@ public record ChangeWarnings(
     plan.overlaysFollowing(zone)
         .forEach(overlay -> all.addAll(warnings.getOrDefault(overlay, List.of())));
     return all;
+  }
+
+  /// Loading a file does not check what the request's changes of a base zone do to its overlay.
+  private static boolean inheritsChanges(PlannedZones plan, ZoneId zone) {
+    var planned = plan.find(zone).orElseThrow();
+    return plan.find(ZoneId.of(zone.origin())).isPresent()
+        && planned.version(Side.AFTER).filter(ZoneVersion::isOverlay).isPresent();
   }
 
   /// An overlay has the findings of the records that it inherits.
