@@ -83,7 +83,9 @@ record ClusterFindings(Set<ZoneFinding> findings) {
       Set<String> changed,
       Input input) {
     var reported = new ArrayList<>(warnings);
-    reported.removeIf(warning -> !CODES.contains(warning.getCode()));
+    // The warnings about views can have the code `record`, but have no owner.
+    reported.removeIf(
+        warning -> !CODES.contains(warning.getCode()) || warning.getOwner().isEmpty());
     var differences = new TreeSet<String>();
     for (var finding : findings) {
       boolean isChanged = changed.contains(finding.getZone());
