@@ -42,6 +42,10 @@ record AddressHints(ClusterView view, FindingList findings) {
     }
     // RFC 9460 §2.5.2: the target "." stands for the owner.
     var target = RecordTarget.of(owner, type, rdata).map(RecordTarget::target).orElse(owner);
+    if (target.equals(owner)
+        && !view.lookUp(findings.zone(), owner).zone().equals(Optional.of(findings.zone()))) {
+      return; // Another zone answers for the name, so clients never get this record.
+    }
     for (var family : Family.values()) {
       var hints = hints(rdata, family);
       var addresses =

@@ -89,7 +89,11 @@ record ClusterFindings(Set<ZoneFinding> findings) {
     var differences = new TreeSet<String>();
     for (var finding : findings) {
       boolean isChanged = changed.contains(finding.getZone());
-      boolean isRequired = isChanged || ABOUT_TARGETS.contains(finding.getCode());
+      // The search for references does not find a record whose target is its own name.
+      boolean isRequired =
+          isChanged
+              || (ABOUT_TARGETS.contains(finding.getCode())
+                  && !finding.getData().startsWith("1 . "));
       boolean isLeftToLoader =
           isChanged
               && input == Input.ZONE_FILE
