@@ -210,7 +210,8 @@ class ZonesTest {
         plan(
             edit.clone().setOperations(Operations.newBuilder().addOperations(remove("mail", "A"))));
     assertTrue(
-        gone.toString().contains("the target mail.example. does not exist"), gone.toString());
+        gone.toString().contains("MX target mail.example. has no A or AAAA record"),
+        gone.toString());
     var replaced =
         plan(
             edit.clone()

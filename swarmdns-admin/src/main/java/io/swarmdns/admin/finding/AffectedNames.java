@@ -13,6 +13,7 @@ import io.swarmdns.authority.state.ZoneTargetLookup;
 import io.swarmdns.proto.NameLookup;
 import io.swarmdns.proto.NameLookupReply;
 import io.swarmdns.proto.NameLookupReply.Kind;
+import io.swarmdns.proto.NameLookupReply.TargetState;
 import io.swarmdns.proto.NameReference;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
@@ -39,6 +40,12 @@ import java.util.stream.Gatherers;
 final class AffectedNames {
   /// Bounds the time for a host that very many aliases refer to.
   private static final int REFERENCES_MAX = 20_000;
+
+  /// The limit on the references to a name that are followed only to find address hints.
+  private static final int HINT_REFERENCES_MAX = 100;
+
+  /// The name of an ALIAS record can have a hint for its own addresses.
+  private static final Set<String> HINT_TYPES = Set.of("SVCB", "HTTPS", "ALIAS");
 
   /// The records through which a chain of aliases or of SPF includes continues.
   private static final Set<String> FORWARDING_TYPES =
@@ -67,6 +74,11 @@ final class AffectedNames {
   private final List<Target> unsearched = new ArrayList<>();
   private int referenceCount;
 
+  /// The names that merely get other addresses, which can affect nothing but address hints.
+  private final List<DomainName> renumbered = new ArrayList<>();
+
+  private boolean isForHints;
+
   /// @param isTree whether the names below count too
   private record Target(DomainName name, boolean isTree) {}
 
@@ -89,6 +101,12 @@ final class AffectedNames {
       for (var above : inAllViews(name)) {
         if (plan.isJudgedHere(above)) {
           addOwner(above, origin); // The delegation.
+          if (!zone.exists(Side.AFTER)) {
+            // The deleted zone has hidden these names.
+            plan.find(above)
+                .flatMap(it -> it.version(Side.AFTER))
+                .ifPresent(version -> new Edit(version, version).addSubtree(origin));
+          }
         }
       }
     }
@@ -141,9 +159,8 @@ final class AffectedNames {
         // The existence of a name decides which names a wildcard matches.
         search(top.get(), /* isTree= */ true);
       }
-      if (hasOtherState(owner)) {
-        searchAnswers(owner);
-      }
+      addAnswers(owner);
+
       if (change.before() == null || change.after() == null) {
         addWildcardNeighbours(owner);
       }
@@ -171,10 +188,20 @@ final class AffectedNames {
           .reduce((_, higher) -> higher);
     }
 
-    /// The state of a name below a delegation does not show its glue.
-    private boolean hasOtherState(DomainName owner) {
-      var state = TargetStates.of(after, owner);
-      return state.getKind() == Kind.DELEGATED || !state.equals(TargetStates.of(before, owner));
+    private void addAnswers(DomainName owner) {
+      var old = TargetStates.of(before, owner);
+      var next = TargetStates.of(after, owner);
+      // The state of a name below a delegation does not show its glue.
+      if (next.getKind() == Kind.DELEGATED
+          || !withoutAddresses(next).equals(withoutAddresses(old))) {
+        searchAnswers(owner);
+      } else if (!next.equals(old)) {
+        renumbered.add(owner);
+      }
+    }
+
+    private static TargetState withoutAddresses(TargetState state) {
+      return state.toBuilder().clearAddresses().build();
     }
 
     /// A name such as `_443._tcp.www` has a finding if a wildcard exists beside an empty `www`.
@@ -230,6 +257,14 @@ final class AffectedNames {
 
   /// Adds the records that refer to the changed names, directly or through aliases.
   void followReferences() {
+    searchQueued();
+    isForHints = true;
+    renumbered.forEach(this::searchAnswers);
+    searchQueued();
+  }
+
+  private void searchQueued() {
+
     for (int hops = 0; hops < ClusterView.HOPS_MAX && !unsearched.isEmpty(); hops++) {
       var round = List.copyOf(unsearched);
       unsearched.clear();
@@ -243,6 +278,10 @@ final class AffectedNames {
     // Nodes before version 0.4.0 search only the zones that share a view with this zone.
     var origin = plan.zones().getFirst().id();
     var request = NameLookup.newBuilder().setOrigin(origin.toString()).setForCheck(true);
+    if (isForHints) {
+      request.setReferencesMax(HINT_REFERENCES_MAX);
+    }
+
     for (var target : targets) {
       if (target.isTree()) {
         request.addReferencedTrees(target.name().toString());
@@ -272,12 +311,9 @@ final class AffectedNames {
   private void add(NameLookupReply reply) {
     referenceCount += reply.getReferencesCount();
     for (var reference : reply.getReferencesList()) {
-      var zone = ZoneId.parse(reference.getZone());
       var owner = DomainName.parse(reference.getOwner());
-      if (plan.isJudgedHere(zone)) {
-        addOwner(zone, owner);
-      } else if (!reference.getRdata().isEmpty()) {
-        inOtherZones.computeIfAbsent(zone, _ -> new LinkedHashSet<>()).add(reference);
+      if (!isForHints || HINT_TYPES.contains(reference.getType())) {
+        addRecord(owner, reference);
       }
       if (reference.getType().equals("DNAME")) {
         search(owner, /* isTree= */ true);
@@ -287,5 +323,14 @@ final class AffectedNames {
     }
     reply.getTruncatedList().forEach(name -> truncated.add(DomainName.parse(name)));
     hasUnsearchedZones |= reply.getIncomplete();
+  }
+
+  private void addRecord(DomainName owner, NameReference reference) {
+    var zone = ZoneId.parse(reference.getZone());
+    if (plan.isJudgedHere(zone)) {
+      addOwner(zone, owner);
+    } else if (!reference.getRdata().isEmpty()) {
+      inOtherZones.computeIfAbsent(zone, _ -> new LinkedHashSet<>()).add(reference);
+    }
   }
 }

@@ -149,7 +149,7 @@ final class DanglingTargets {
     var advice = "correct the target, or delete the record";
     var own = ownFindings.remove(record);
     if (own != null && via.isEmpty()) {
-      subject.ofZoneFile();
+      subject.ofZoneFile(own.message());
       advice = own.advice();
     }
     subject.add(

@@ -57,14 +57,14 @@ final class DelegationChecks {
     }
     for (var server : servers) {
       ownFindings.remove(server);
+      var text =
+          "the name server %s has no glue record, so resolvers cannot reach the delegated zone"
+              .formatted(server.target());
       findings
           .about("missing-glue", owner, RrType.NS)
           .ofRecord(server.dataText())
-          .ofZoneFile()
-          .error(
-              "the name server %s has no glue record, so resolvers cannot reach the delegated zone"
-                  .formatted(server.target()),
-              "add an A or AAAA record for the name server to this zone");
+          .ofZoneFile(text)
+          .error(text, "add an A or AAAA record for the name server to this zone");
     }
   }
 

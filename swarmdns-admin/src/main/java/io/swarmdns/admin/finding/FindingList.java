@@ -34,7 +34,7 @@ public final class FindingList {
     private final ZoneFinding.Builder message;
     private Optional<DomainName> target = Optional.empty();
     private Optional<DomainName> end = Optional.empty();
-    private boolean isOfZoneFile;
+    private Optional<String> ofZoneFile = Optional.empty();
 
     private Subject(ZoneFinding.Builder message) {
       this.message = message;
@@ -53,9 +53,9 @@ public final class FindingList {
       return this;
     }
 
-    /// See [CheckFinding#isOfZoneFile].
-    Subject ofZoneFile() {
-      isOfZoneFile = true;
+    /// See [CheckFinding#ofZoneFile].
+    Subject ofZoneFile(String warning) {
+      ofZoneFile = Optional.of(warning);
       return this;
     }
 
@@ -73,7 +73,7 @@ public final class FindingList {
 
     public void add(Severity severity, String text, String advice) {
       var finding = message.clone().setSeverity(severity).setMessage(text).setAdvice(advice);
-      FindingList.this.add(new CheckFinding(finding.build(), target, end, isOfZoneFile));
+      FindingList.this.add(new CheckFinding(finding.build(), target, end, ofZoneFile));
     }
   }
 

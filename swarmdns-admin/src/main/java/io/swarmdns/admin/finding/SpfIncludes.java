@@ -1,11 +1,12 @@
 package io.swarmdns.admin.finding;
 
 import io.swarmdns.admin.lookup.ClusterView;
-import io.swarmdns.authority.guard.TargetStates;
 import io.swarmdns.proto.NameLookupReply.Kind;
 import io.swarmdns.zone.check.SpfRecord;
+import io.swarmdns.zone.check.StoredZoneChecks;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.text.RdataText;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -15,13 +16,17 @@ import java.util.Set;
 record SpfIncludes(ClusterView view, FindingList findings) {
   void check(DomainName owner, List<byte[]> texts) {
     // Each record is evaluated alone, because a change knows only single records of other zones.
-    for (var text : TargetStates.spf(texts)) {
-      new Evaluation()
-          .visit(owner, text)
-          .ifPresent(error ->
-              findings
-                  .about(FindingList.MAIL_POLICY, owner, RrType.TXT)
-                  .error(error, "see RFC 7208"));
+    for (byte[] rdata : texts) {
+      var text = StoredZoneChecks.text(rdata);
+      if (SpfRecord.is(text)) {
+        new Evaluation()
+            .visit(owner, text)
+            .ifPresent(error ->
+                findings
+                    .about(FindingList.MAIL_POLICY, owner, RrType.TXT)
+                    .ofRecord(RdataText.of(RrType.TXT, rdata))
+                    .error(error, "see RFC 7208"));
+      }
     }
   }
 

@@ -163,7 +163,7 @@ public final class ZoneChecker {
     var subject =
         findings.about(code, finding.owner(), finding.type()).ofRecord(Diagnostics.data(finding));
     if (ofZoneFile.contains(finding)) {
-      subject.ofZoneFile();
+      subject.ofZoneFile(finding.message());
     }
     subject.add(
         finding.severity() == Problem.Severity.ERROR ? Severity.ERROR : Severity.WARNING,

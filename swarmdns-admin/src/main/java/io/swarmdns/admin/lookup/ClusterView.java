@@ -57,7 +57,7 @@ public final class ClusterView {
 
   /// Looks up a name as the clients of a zone would.
   public Result lookUp(ZoneId from, DomainName name) {
-    stored.examined().lookedUp().add(name);
+    stored.recordLookup(name);
     var zone = closest(from, name, this::isVisible);
     if (zone.isEmpty()) {
       return Result.OUTSIDE;

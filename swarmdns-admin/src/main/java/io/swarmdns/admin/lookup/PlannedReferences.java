@@ -29,7 +29,16 @@ public final class PlannedReferences {
   private final StoredNames stored;
   private final PlannedZones plan;
   private final Set<NameReference> removed = new HashSet<>();
+
+  /// The delegations that the request adds.
+  private final Set<Place> cuts = new HashSet<>();
+
+  /// The changed source records of the zones that another node judges. Their hosts are unknown.
+  private final Set<Place> foreignSources = new HashSet<>();
+
   private final NavigableMap<DomainName, List<NameReference>> addedByTarget = new TreeMap<>();
+
+  private record Place(String zone, DomainName owner) {}
 
   public PlannedReferences(StoredNames stored, PlannedZones plan) {
     this.stored = stored;
@@ -50,6 +59,12 @@ public final class PlannedReferences {
   }
 
   private void add(PlannedZone zone, ZoneId usageZone, RRsetChange change) {
+    var place = new Place(zone.id().toString(), change.owner());
+    if (change.type() == RrType.NS && change.before() == null && zone.exists(Side.BEFORE)) {
+      cuts.add(place);
+    } else if (RrType.isPseudo(change.type()) && !plan.isJudgedHere(zone.id())) {
+      foreignSources.add(place);
+    }
     var before = references(zone, usageZone, change, Side.BEFORE);
     var after = references(zone, usageZone, change, Side.AFTER);
     before.stream().filter(each -> !after.contains(each)).map(this::key).forEach(removed::add);
@@ -79,9 +94,9 @@ public final class PlannedReferences {
 
   /// A source record and the CNAME record that is derived from it are the same reference.
   private NameReference key(NameReference reference) {
-    boolean isSource = RrType.isPseudo(RecordTypes.parse(reference.getType()).orElseThrow());
+
     return reference.toBuilder()
-        .setType(isSource ? "CNAME" : reference.getType())
+        .setType(isSource(reference) ? "CNAME" : reference.getType())
         .clearRdata()
         .clearInherited()
         .build();
@@ -103,7 +118,8 @@ public final class PlannedReferences {
 
   private NameLookupReply withChanges(NameLookup request, NameLookupReply found) {
     var references = new ArrayList<>(found.getReferencesList());
-    references.removeIf(this::isRemoved);
+    references.removeIf(it -> isRemoved(it) || (request.getForCheck() && isOutdated(it)));
+
     if (request.getGroup() == 0 && !request.getForCheck()) {
       var zone = ZoneId.parse(request.getOrigin());
       added(request).stream()
@@ -111,6 +127,23 @@ public final class PlannedReferences {
           .forEach(references::add);
     }
     return found.toBuilder().clearReferences().addAllReferences(references).build();
+  }
+
+  /// Whether the request occludes the record, or leaves its check to another node.
+  private boolean isOutdated(NameReference reference) {
+    var owner = DomainName.parse(reference.getOwner());
+    if (isSource(reference) && foreignSources.contains(new Place(reference.getZone(), owner))) {
+      return true;
+    }
+    return !cuts.isEmpty()
+        && owner
+            .upwards()
+            .skip(reference.getType().equals("NS") ? 1 : 0)
+            .anyMatch(name -> cuts.contains(new Place(reference.getZone(), name)));
+  }
+
+  private static boolean isSource(NameReference reference) {
+    return RrType.isPseudo(RecordTypes.parse(reference.getType()).orElseThrow());
   }
 
   private List<NameReference> added(NameLookup request) {

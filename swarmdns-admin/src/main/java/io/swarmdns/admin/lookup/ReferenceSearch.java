@@ -37,11 +37,15 @@ final class ReferenceSearch {
   private final NameLookupReply.Builder reply;
   private final boolean isForCheck;
 
+  private final int ownMax;
   private long rdataBytes;
 
   ReferenceSearch(NameLookup request, NameLookupReply.Builder reply) {
     this.reply = reply;
     isForCheck = request.getForCheck();
+    int wanted = request.getReferencesMax();
+    ownMax = wanted > 0 ? Math.min(wanted, TOTAL_MAX) : TOTAL_MAX;
+
     names = request.getReferencedList().stream().map(Arguments::origin).collect(Collectors.toSet());
     trees =
         request.getReferencedTreesList().stream()
@@ -87,7 +91,7 @@ final class ReferenceSearch {
   private int limit(ZoneId zone, ZoneId owner, DomainName target) {
     boolean isOwn =
         isForCheck ? target.isAtOrBelow(zone.origin()) : zone.origin().equals(owner.origin());
-    return isOwn ? TOTAL_MAX : EACH_MAX;
+    return isOwn ? ownMax : EACH_MAX;
   }
 
   private void search(ReferenceIndex index, ZoneVersion zone, ZoneId owner) {

@@ -22,6 +22,7 @@ import java.util.Set;
 /// unavailable placement group only once. Blocks; not thread-safe.
 public final class StoredNames {
   private static final int CACHED_MAX = 100_000;
+  private static final int EXAMINED_MAX = 500_000;
 
   private final AdminContext context;
   private final NameLookups lookups;
@@ -45,6 +46,13 @@ public final class StoredNames {
 
   public ExaminedNames examined() {
     return examined;
+  }
+
+  /// Only the check of a whole zone reaches the limit, and it does not use the examined names.
+  void recordLookup(DomainName name) {
+    if (examined.lookedUp().size() < EXAMINED_MAX) {
+      examined.lookedUp().add(name);
+    }
   }
 
   /// Returns a state of the kind UNKNOWN if the zone is unavailable.

@@ -133,8 +133,11 @@ record ClusterFindings(Set<ZoneFinding> findings) {
   private static boolean matches(TextProblem warning, ZoneFinding finding) {
     var zone = ZoneId.parse(finding.getZone());
     var place = zone.isInDefaultView() ? "" : " in view " + zone.view();
+    boolean hasLoaderText =
+        warning.getCode().equals(OF_ZONE_FILE) && finding.getCode().equals("dangling-target");
     return warning.getZone().equals(finding.getZone())
-        && warning.getMessage().equals(finding.getOwner() + place + ": " + finding.getMessage())
+        && warning.getMessage().startsWith(finding.getOwner() + place + ": ")
+        && (hasLoaderText || warning.getMessage().endsWith(": " + finding.getMessage()))
         && warning.getOwner().equals(finding.getOwner())
         && warning.getType().equals(finding.getType())
         && warning.getData().equals(finding.getData())

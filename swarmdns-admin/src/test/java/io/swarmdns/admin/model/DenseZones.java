@@ -159,7 +159,7 @@ final class DenseZones {
       text.append("@ 60 NS ns.example.\n");
     }
     for (var rrset : rrsets.values()) {
-      if (isLoadable(rrsets, rrset)) {
+      if (isLoadable(rrsets, rrset) && !(id.equals(OVERLAY) && isOccluded(rrsets, rrset))) {
         for (var data : rrset.records()) {
           text.append("%s 60 %s %s\n".formatted(rrset.owner(), rrset.type(), data));
         }
@@ -176,6 +176,15 @@ final class DenseZones {
                 && !next.type().equals("DS")
                 && (old.isExclusive() || next.isExclusive()));
     rrsets.put(next.owner() + " " + next.type(), next);
+  }
+
+  /// An overlay drops an inherited delegation that would occlude its own records, so it would
+  /// differ from its file.
+  private static boolean isOccluded(Map<String, RRset> rrsets, RRset rrset) {
+    var cut = rrset.owner().substring(rrset.owner().lastIndexOf('.') + 1);
+    return !cut.equals("@")
+        && rrsets.containsKey(cut + " NS")
+        && !(rrset.owner().equals(cut) && List.of("NS", "DS").contains(rrset.type()));
   }
 
   private static boolean isLoadable(Map<String, RRset> rrsets, RRset rrset) {

@@ -296,10 +296,20 @@ final class FindingsRun implements AutoCloseable {
       trace.append(" (refused: ").append(Refusals.text(replies.getLast().getRefused())).append(')');
       return Optional.empty();
     }
+    // A zone that the request has left unchanged can still get a new serial from its ALIAS records.
+    var changed = new HashSet<String>();
+    for (var reply : replies) {
+      reply.getCommitted().getZonesList().forEach(zone -> changed.add(zone.getOrigin()));
+    }
+    changed.retainAll(zones);
     var warnings = new TreeMap<String, List<TextProblem>>();
-    warnings.put("preview", ClusterFindings.ofPreview(preview));
+
+    // A node finds only the ALIAS loops through the placement groups that it holds.
+    if (!Refusals.text(preview.getLast().getRefused()).contains("ALIAS record forms a loop")) {
+      warnings.put("preview", ClusterFindings.ofPreview(preview));
+    }
     warnings.put("commit", ClusterFindings.ofCommit(replies));
-    return Optional.of(new Outcome(zones, input, warnings));
+    return Optional.of(new Outcome(input == Input.RECORDS ? changed : zones, input, warnings));
   }
 
   private Optional<Outcome> apply() throws Exception {

@@ -3,6 +3,7 @@ package io.swarmdns.authority.state;
 import io.swarmdns.authority.state.PlannedZone.Kind;
 import io.swarmdns.authority.state.PlannedZone.Side;
 import io.swarmdns.authority.state.PlannedZone.Versions;
+import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.OverlayBuilder;
 import io.swarmdns.zone.store.Proposal;
@@ -21,6 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// All zones that one request changes, so that checks and guards judge the request as a whole. The
@@ -49,7 +52,7 @@ public final class PlannedZones implements AutoCloseable {
       var id = result.zone();
       switch (result.value()) {
         case ZoneResult.Edited edited ->
-            plan.addEdit(
+            plan.addProposed(
                 id, derived.contains(id) ? Kind.INHERITED : Kind.CHANGED, edited.changes());
         case ZoneResult.Replaced replaced -> {
           var kind = replaced.predecessor() == null ? Kind.CREATED : Kind.CHANGED;
@@ -61,7 +64,21 @@ public final class PlannedZones implements AutoCloseable {
     return plan;
   }
 
+  private void addProposed(ZoneId id, Kind kind, List<RRsetChange> changes) {
+    add(
+        id,
+        kind,
+        Optional.of(changes),
+        () ->
+            stored(id)
+                .map(before -> new Versions(before, branch(before, changes)))
+                .orElse(Versions.UNAVAILABLE));
+  }
+
   /// Adds an edit of a zone that this node holds, or the records of a new zone.
+  ///
+  /// @param changes without derived data
+
   public void addEdit(ZoneId id, Kind kind, List<RRsetChange> changes) {
     if (kind == Kind.CREATED) {
       add(
@@ -91,7 +108,7 @@ public final class PlannedZones implements AutoCloseable {
   }
 
   private Versions edited(Optional<ZoneVersion> base, List<RRsetChange> changes) {
-    return base.map(before -> new Versions(before, branch(before, changes)))
+    return base.map(it -> new Versions(it, own(ZoneBranch.ofAuthored(it, changes, state.hasher()))))
         .orElse(Versions.UNAVAILABLE);
   }
 
@@ -116,9 +133,22 @@ public final class PlannedZones implements AutoCloseable {
   }
 
   /// Adds a committed edit. The old version is the current one without that edit.
-  public void addCommitted(Kind kind, ZoneVersion current, List<RRsetChange> changes) {
+  ///
+  /// @param automatic the changes that the cluster has made since, newest first. Those that derive
+  ///   data from the edit's source records are reverted too.
+  public void addCommitted(
+      Kind kind, ZoneVersion current, List<RRsetChange> changes, List<RRsetChange> automatic) {
     var after = retain(current);
-    var inverse = changes.stream().map(RRsetChange::inverted).toList();
+    var sources =
+        changes.stream()
+            .filter(change -> RrType.isPseudo(change.type()))
+            .map(RRsetChange::owner)
+            .collect(Collectors.toSet());
+    var inverse =
+        Stream.concat(
+                automatic.stream().filter(it -> sources.contains(it.owner())), changes.stream())
+            .map(RRsetChange::inverted)
+            .toList();
     add(after.id(), kind, Optional.of(changes), () -> new Versions(branch(after, inverse), after));
   }
 

@@ -83,7 +83,9 @@ public final class StoredZoneChecks {
   /// only if the names include its NS RRset. The caller must keep the version alive.
   public static Result at(ZoneVersion zone, Collection<DomainName> names, NameHash hasher) {
     var checks = new StoredZoneChecks(zone.origin());
-    new ZoneChecks(hasher).warningsAt(zone, names, checks.ofLoader);
+    var loader = new ZoneChecks(hasher);
+    loader.warningsAt(zone, names, checks.ofLoader);
+    loader.sourceErrorsAt(zone, names, checks.ofLoader);
     if (names.contains(zone.origin())) {
       ApexChecks.soaWarnings(new CheckedNode(zone.origin()).at(zone.apex()), checks.ofLoader);
     }

@@ -6,6 +6,7 @@ import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.OwnerNode;
 import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneVersion;
+import java.util.Optional;
 
 /// Resolves the target of an NS, MX or SRV record within a zone and classifies the result. Not
 /// thread-safe.
@@ -54,7 +55,10 @@ final class TargetLookup {
       }
       long next = names.find(label);
       if (next == 0) {
-        return synthesised(target, node, names.offset(label + 1));
+        var derived = bySources(target, names.offset(label));
+        return derived.isPresent()
+            ? derived.get()
+            : synthesised(target, node, names.offset(label + 1));
       }
       node = next;
       if (OwnerNode.has(node, OwnerNode.CUT)) {
@@ -63,6 +67,34 @@ final class TargetLookup {
       }
     }
     return classify(node);
+  }
+
+  /// Classifies a target by the source records near it, whose names have no nodes until their
+  /// records are derived. Returns empty if no such record matters.
+  ///
+  /// @param missing the offset in `target` of the highest name that has no node
+  private Optional<Target> bySources(byte[] target, int missing) {
+    if (version.notes().isEmpty()) {
+      return Optional.empty();
+    }
+    var name = DomainName.ofWire(target, 0, target.length);
+    var top = DomainName.ofWire(target, missing, target.length - missing);
+    var encloser =
+        name.upwards().takeWhile(it -> it.isAtOrBelow(top)).filter(this::hasSources).findFirst();
+    if (encloser.equals(Optional.of(name))) {
+      return Optional.of(Target.NO_ADDRESS);
+    }
+    var parent = encloser.or(top::parent).orElseThrow();
+    var wildcard = DomainName.parse("*." + (parent.equals(DomainName.ROOT) ? "" : parent));
+    return SourceRecord.isDerived(version, wildcard, RrType.A)
+        ? Optional.of(Target.ADDRESS)
+        : encloser.map(_ -> Target.NO_ADDRESS);
+  }
+
+  private boolean hasSources(DomainName top) {
+    return version.notes().byOwner().tailMap(top, true).keySet().stream()
+        .takeWhile(owner -> owner.isAtOrBelow(top))
+        .anyMatch(owner -> SourceRecord.at(version, owner).isPresent());
   }
 
   /// Classifies a non-existent target by the wildcard below its closest encloser (RFC 4592 §3.3.1).

@@ -124,7 +124,7 @@ public record ZoneChecks(NameHash hasher, WholeZones wholeZones) implements Zone
       }
     }
     ApexChecks.warnings(node.at(version.apex()), hasNsec3, findings);
-    checkSources(version, new NodeFinder(version, name), isDerived, findings);
+    checkSources(version, SourceRecord.in(version), name, isDerived, findings);
     signatures.report(findings);
     chain.report(findings);
     return findings.list();
@@ -132,12 +132,12 @@ public record ZoneChecks(NameHash hasher, WholeZones wholeZones) implements Zone
 
   private static void checkSources(
       ZoneVersion version,
-      NodeFinder names,
+      List<SourceRecord> sources,
+      ParsedName name,
       BiPredicate<DomainName, Integer> isDerived,
       Findings findings) {
-    if (version.notes().isEmpty()) {
-      return;
-    }
+    var names = new NodeFinder(version, name);
+
     var reader = new NodeRRsets(version.origin());
     Function<DomainName, Map<Integer, RRsetData>> rrsetsAt =
         owner -> {
@@ -153,7 +153,7 @@ public record ZoneChecks(NameHash hasher, WholeZones wholeZones) implements Zone
           }
           return rrsets;
         };
-    for (var source : SourceRecord.in(version)) {
+    for (var source : sources) {
       SourceChecks.contentError(source)
           .or(() -> SourceChecks.conflict(source, version.origin(), rrsetsAt))
           .ifPresent(error -> findings.error(source.owner(), source.type(), 1, error, ""));
@@ -235,6 +235,19 @@ public record ZoneChecks(NameHash hasher, WholeZones wholeZones) implements Zone
       }
     }
     return findings.list();
+  }
+
+  /// Finds the errors of the source records at some names, such as an ALIAS record whose target
+  /// leads back to it.
+  void sourceErrorsAt(ZoneVersion version, Collection<DomainName> names, Findings findings) {
+    var name = new ParsedName(hasher);
+    checkSources(
+        version,
+        names.stream().flatMap(owner -> SourceRecord.at(version, owner).stream()).toList(),
+        name,
+        (owner, type) -> SourceRecord.isDerived(version, owner, type),
+        findings);
+    Reference.reachabilityFence(name); // It owns off-heap memory.
   }
 
   /// Returns a warning for each NS, MX or SRV record whose target is one of the given names and has

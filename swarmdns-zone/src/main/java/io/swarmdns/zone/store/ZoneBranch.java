@@ -20,8 +20,8 @@ import java.util.TreeMap;
 public final class ZoneBranch {
   private ZoneBranch() {}
 
-  /// Takes time in proportion to the changes. Derived records and signatures disappear with the
-  /// records that they belong to, even if the changes omit them.
+  /// Takes time in proportion to the changes. Signatures disappear with the last records of their
+  /// name, even if the changes omit them.
   ///
   /// @param base a published version, or one that no store knows; it must outlive the result
   /// @return a version with one reference, which the caller must release
@@ -34,7 +34,7 @@ public final class ZoneBranch {
     }
     var complete = new ArrayList<RRsetChange>();
     byOwner.forEach((owner, ofOwner) -> {
-      addRemovals(base, owner, DerivedData.rrsets(base, owner, lookup), ofOwner);
+      removeSignatures(owner, DerivedData.rrsets(base, owner, lookup), ofOwner);
       complete.addAll(ofOwner.values());
     });
     try {
@@ -42,6 +42,26 @@ public final class ZoneBranch {
     } catch (EditRefused e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
+  }
+
+  /// Like [#of], for changes without derived data, which disappears with its source record.
+  public static ZoneVersion ofAuthored(
+      ZoneVersion base, List<RRsetChange> changes, NameHash hasher) {
+    var lookup = new OwnerLookup(hasher);
+    var complete = new ArrayList<RRsetChange>();
+    for (var change : changes) {
+      if (RrType.isPseudo(change.type()) && change.after() == null) {
+        var owner = change.owner();
+        DerivedData.rrsets(base, owner, lookup)
+            .forEach((type, data) -> {
+              if (SourceRecord.isDerived(base, owner, type)) {
+                complete.add(new RRsetChange(owner, type, data, null));
+              }
+            });
+      }
+    }
+    complete.addAll(changes); // A later change of an RRset replaces an earlier one.
+    return of(base, complete, hasher);
   }
 
   /// Like [#of], for a zone that does not exist yet.
@@ -76,18 +96,8 @@ public final class ZoneBranch {
     }
   }
 
-  private static void addRemovals(
-      ZoneVersion base,
-      DomainName owner,
-      Map<Integer, RRsetData> present,
-      Map<Integer, RRsetChange> changes) {
-    var source = SourceRecord.of(owner, present).map(it -> changes.get(it.type()));
-    boolean losesSource = source.filter(change -> change.after() == null).isPresent();
-    present.forEach((type, data) -> {
-      if (losesSource && SourceRecord.isDerived(base, owner, type)) {
-        changes.putIfAbsent(type, new RRsetChange(owner, type, data, null));
-      }
-    });
+  private static void removeSignatures(
+      DomainName owner, Map<Integer, RRsetData> present, Map<Integer, RRsetChange> changes) {
     var remaining = new HashSet<>(present.keySet());
     for (var change : changes.values()) {
       if (change.after() == null) {

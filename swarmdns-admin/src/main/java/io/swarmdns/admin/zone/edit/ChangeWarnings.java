@@ -152,7 +152,7 @@ public record ChangeWarnings(
     return Diagnostics.about(
             finding.isOfZoneFile() ? "record" : found.getCode(),
             zone,
-            found.getOwner() + place + ": " + found.getMessage())
+            found.getOwner() + place + ": " + finding.ofZoneFile().orElse(found.getMessage()))
         .setAdvice(found.getAdvice())
         .setOwner(found.getOwner())
         .setType(found.getType())

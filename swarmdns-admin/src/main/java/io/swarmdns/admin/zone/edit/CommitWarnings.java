@@ -16,6 +16,7 @@ import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneSerial;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -96,8 +97,8 @@ record CommitWarnings(AdminContext context, GroupContext group, NameLookups look
       if (!step.hasBefore() || (earlier < history.size() && history.get(earlier).getDeleted())) {
         plan.addVersions(id, Kind.CREATED, null, current.get());
       } else if (step.hasChanges()) {
-        plan.addCommitted(
-            kind, current.get(), ZoneMessages.changes(step.getChanges().getChangesList()));
+        addCommitted(plan, kind, current.get(), step);
+
       } else if (kind == Kind.CHANGED && request.replaced().isPresent()) {
         plan.addVersions(id, kind, request.replaced().get(), current.get());
       } else {
@@ -112,6 +113,20 @@ record CommitWarnings(AdminContext context, GroupContext group, NameLookups look
     }
   }
 
+  private void addCommitted(PlannedZones plan, Kind kind, ZoneVersion current, HistoryRecord step) {
+    var automatic =
+        group.state().history(current.id()).orElse(List.of()).stream()
+            .takeWhile(each -> !each.getAfter().equals(step.getAfter()))
+            .filter(HistoryRecord::getAutomatic)
+            .flatMap(each -> changes(each).stream())
+            .toList();
+    plan.addCommitted(kind, current, changes(step), automatic);
+  }
+
+  private static List<RRsetChange> changes(HistoryRecord step) {
+    return ZoneMessages.changes(step.getChanges().getChangesList());
+  }
+
   /// The outcome omits the overlays that follow a base zone, either in its commit or later.
   private void addOverlay(PlannedZones plan, Request request, ZoneId id, HistoryRecord ofBase) {
     try (var overlay = group.store().lease(id).orElse(null)) {
@@ -124,8 +139,7 @@ record CommitWarnings(AdminContext context, GroupContext group, NameLookups look
                   each -> each.hasChanges() && each.getRequestId().equals(ofBase.getRequestId()))
               .findFirst();
       if (step.isPresent()) {
-        var changes = ZoneMessages.changes(step.get().getChanges().getChangesList());
-        plan.addCommitted(Kind.INHERITED, overlay.get(), changes);
+        addCommitted(plan, Kind.INHERITED, overlay.get(), step.get());
       } else if (request.input() == ChangeWarnings.Input.ZONE_FILE) {
         plan.addRebuiltOverlay(overlay.get());
       }

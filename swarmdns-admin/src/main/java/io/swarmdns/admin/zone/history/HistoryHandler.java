@@ -190,7 +190,7 @@ public record HistoryHandler(
       if (held == null || held.get().serial() != serial) {
         return List.of();
       }
-      plan.addCommitted(PlannedZone.Kind.CHANGED, held.get(), changes);
+      plan.addCommitted(PlannedZone.Kind.CHANGED, held.get(), changes, List.of());
       return new ChangeWarnings(context, lookups, actor)
           .of(plan, ChangeWarnings.Input.RECORDS)
           .getOrDefault(zone, List.of());

@@ -112,7 +112,7 @@ final class EverydayCommandsIT {
   void suspiciousEditsWarnAndHistoryFiltersByName() throws Exception {
     var odd = assertSucceeds("record", "add", ZONE, "office", "MX", "10", "nowhere");
     assertTrue(
-        odd.contains("warning: office.acme.example.: the target nowhere.acme.example. does not"),
+        odd.contains("warning: office.acme.example.: MX target nowhere.acme.example. has no A"),
         odd);
     var other = assertSucceeds("record", "add", ZONE, "office", "TXT", "nothing odd");
     assertFalse(other.contains("warning"), other);

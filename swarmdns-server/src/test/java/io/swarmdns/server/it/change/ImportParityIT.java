@@ -193,6 +193,8 @@ final class ImportParityIT {
     return lines.stream()
         .map(line -> line.replace(zone, "ZONE").replaceAll("\\s+", " "))
         .filter(line -> !line.contains(" IN SOA ") && !line.startsWith("the SOA record is skipped"))
+        // A merge also checks the resulting records, and so reports this missing dot again.
+        .filter(line -> !line.contains("the name ends in the zone's name twice"))
         .sorted()
         .toList();
   }
