@@ -6,6 +6,7 @@ import io.swarmdns.authority.jobs.GroupEvents;
 import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.jobs.JobScheduler.KeyedJob;
+import io.swarmdns.authority.state.AliasStep;
 import io.swarmdns.authority.submit.DerivationSubmitter;
 import io.swarmdns.proto.AliasStatus;
 import io.swarmdns.proto.AliasStatusRequest;
@@ -16,8 +17,11 @@ import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -181,10 +185,27 @@ public final class AliasJob implements GroupEvents.Listener {
     zones.forEach(zone -> zoneUpdate.schedule(zone, Duration.ZERO));
   }
 
+  /// Returns the last lookup of a name, unless a zone on this node has a newer result. The table
+  /// lags by [#BATCH_DELAY], and one change can write both an ALIAS record and its target.
+  ///
+  /// @param outdated receives the target if its last lookup is outdated
+  private Optional<AliasStep> currentStep(
+      ZoneId zone, AliasTarget target, Set<AliasTarget> outdated) {
+    var last = table.use(zone, target);
+    var current = last.isPresent() ? lookups.inHeldZone(target) : last;
+    if (current.isEmpty() || current.equals(last)) {
+      return last;
+    }
+    outdated.add(target);
+    return current;
+  }
+
   private Duration update(ZoneId id) throws InterruptedException {
     var group = context.ledGroup(id);
     var update = new AliasUpdate();
     var apex = lookups.seenFrom(id, id.origin());
+    var steps = new HashMap<DomainName, Optional<AliasStep>>();
+    var outdated = new HashSet<AliasTarget>();
     int serial = 0;
     try (var zone = group.flatMap(led -> led.store().lease(id)).orElse(null)) {
       if (zone != null) {
@@ -197,13 +218,16 @@ public final class AliasJob implements GroupEvents.Listener {
         update.addAll(
             zone.get(),
             lookups.served().hasher(),
-            name -> table.use(id, apex.withName(name)),
+            name ->
+                steps.computeIfAbsent(name, _ -> currentStep(id, apex.withName(name), outdated)),
             deriver);
       }
     }
     table.retain(id, update.names().stream().map(apex::withName).collect(Collectors.toSet()));
 
-    var delay = JobScheduler.NEVER;
+    // The table reports only its own changes, so the update is repeated until the table agrees.
+    outdated.forEach(target -> clusterLookup.schedule(target, Duration.ZERO));
+    var delay = outdated.isEmpty() ? JobScheduler.NEVER : BATCH_DELAY;
     if (!update.derivations().isEmpty()) {
       var outcome =
           new DerivationSubmitter(group.orElseThrow(), context.random())

@@ -67,6 +67,12 @@ public record AliasLookups(
         .orElse(result);
   }
 
+  /// Looks up a name only if this node holds its zone.
+  Optional<AliasStep> inHeldZone(AliasTarget target) {
+    boolean isHeld = visibleZone(target).flatMap(context::heldGroup).isPresent();
+    return isHeld ? inCluster(target).step() : Optional.empty();
+  }
+
   private static boolean hasData(AliasStep step) {
     return step instanceof AliasStep.Redirect
         || (step instanceof AliasStep.Found found
