@@ -31,12 +31,14 @@ import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.AnswerEffect;
 import io.swarmdns.proto.ChangeEffects;
 import io.swarmdns.proto.Changeset;
+import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.NameLookup;
 import io.swarmdns.proto.NameLookupReply;
 import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.proto.PlannedGuards;
 import io.swarmdns.proto.RRsetKey;
 import io.swarmdns.proto.Refused;
+import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.Wait;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NoteKind;
@@ -88,8 +90,20 @@ public final class EffectPreview {
   ///
   /// @throws io.grpc.StatusRuntimeException if the actor may not override one of the guards
   public static GuardedAuthor author(Actor actor, List<String> overrides) {
-    var changeset = Changeset.newBuilder().addAllOverride(overrides).build();
-    var request = actor.submission(changeset, Wait.COMMITTED);
+    return author(actor, submission(actor, overrides));
+  }
+
+  /// Like [#author(Actor, List)], for an import, which may restore a lost zone.
+  public static GuardedAuthor author(Actor actor, ImportHeader header) {
+    return author(actor, submission(actor, header.getOverrideList()).setLost(header.getLost()));
+  }
+
+  private static SubmitRequest.Builder submission(Actor actor, List<String> overrides) {
+    return actor.submission(
+        Changeset.newBuilder().addAllOverride(overrides).build(), Wait.COMMITTED);
+  }
+
+  private static GuardedAuthor author(Actor actor, SubmitRequest.Builder request) {
     // A reader previews the run of an owner.
     request.setByOwner(actor.level() != Level.EDITOR);
     try {
@@ -226,7 +240,9 @@ public final class EffectPreview {
     byRRset.putAll(assessment.usage().byRRset());
     var usage = new GuardServices.Usage(byRRset, assessment.usage().missingNodes());
     var visible = statistics.visibleTo(actor, usage);
-    boolean isGuarded = new GuardedZones(state, actor.scope()).areEnforced(check.protection());
+    boolean isGuarded =
+        check.author().channel() != GuardedAuthor.Channel.CLUSTER
+            && new GuardedZones(state, actor.scope()).areEnforced(check.protection());
     var effects =
         ChangeEffects.newBuilder()
             .addAllRefusals(isGuarded ? check.refusals(impact, usage) : List.of())

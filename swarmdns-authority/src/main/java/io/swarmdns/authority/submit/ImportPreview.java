@@ -8,6 +8,7 @@ import io.swarmdns.authority.edit.ZoneScope;
 import io.swarmdns.authority.edit.ZoneTakeover;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SubmitRequest;
+import io.swarmdns.zone.store.SavedZone;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.io.IOException;
 import java.util.EnumSet;
@@ -56,24 +57,27 @@ public record ImportPreview(GroupContext group) {
   public Optional<Refused> run(ZoneImport.Job job, ZoneScope scope, Reader reader)
       throws IOException, InterruptedException {
     try (var base = ImportBase.of(job.zone(), job.header(), group)) {
-      // An unknown view or pool would otherwise conceal the takeover of hidden names.
-      var rejection =
-          base.rejection(job.header())
-              .or(() -> new ZoneTakeover(group.state()).creationRejection(scope, job.zone()));
+      var rejection = base.rejection(job.header());
       if (rejection.isPresent()) {
         return rejection;
       }
       var requests = new ImportRequests(group, job, base);
       try (var loaded = LoadedZoneText.load(job.source(), job.zone(), base, job.tracker())) {
-        return loaded.refused().isPresent()
-            ? requests.sourceRejection().or(loaded::refused)
-            : compare(requests, loaded, reader);
+        if (loaded.refused().isPresent()) {
+          return requests.sourceRejection().or(loaded::refused);
+        }
+        // An unknown view or pool would otherwise conceal the takeover of hidden names.
+        var takeover = new ZoneTakeover(group.state()).creationRejection(scope, job.zone());
+        return takeover.isPresent() ? takeover : compare(requests, loaded, reader);
       }
     }
   }
 
   private Optional<Refused> compare(ImportRequests requests, LoadedZoneText loaded, Reader reader)
       throws InterruptedException {
+    if (!requests.base().isNew() && requests.isLostReadOnly()) {
+      return completeLost(requests, loaded, reader);
+    }
     var prepared = requests.prepare(loaded);
     // Clients do not import an unchanged file, so a directory may contain a read-only zone.
     var readOnly = requests.sourceRejection();
@@ -95,6 +99,28 @@ public record ImportPreview(GroupContext group) {
           check(requests, loaded, new ImportRequests.Change(Optional.empty(), upload), reader);
       case ImportRequests.Change change -> check(requests, loaded, change, reader);
     };
+  }
+
+  private Optional<Refused> completeLost(
+      ImportRequests requests, LoadedZoneText loaded, Reader reader) throws InterruptedException {
+    var outdated = requests.digestRejection(loaded);
+    if (outdated.isPresent()) {
+      return outdated;
+    }
+    var base = requests.base();
+    var changes = requests.lostChanges(loaded);
+    if (changes.isEmpty()) {
+      reader.unchanged(base, loaded);
+      return Optional.empty();
+    }
+    var completed =
+        SavedZone.editedCopy(base.version().orElseThrow(), changes, group.state().hasher());
+    try {
+      reader.changed(base, loaded, completed, Form.WHOLE_ZONE);
+      return Optional.empty();
+    } finally {
+      completed.release();
+    }
   }
 
   private Optional<Refused> check(

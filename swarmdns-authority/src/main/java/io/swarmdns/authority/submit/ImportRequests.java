@@ -10,9 +10,13 @@ import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneText;
+import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.NoteRule;
 import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.SavedZone;
 import io.swarmdns.zone.store.Soa;
 import io.swarmdns.zone.store.ZoneVersion;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -60,6 +64,23 @@ record ImportRequests(GroupContext group, ZoneImport.Job job, ImportBase base) {
     return job.header().getLost()
         && (group.state().primarySource(job.zone()).isPresent()
             || group.state().isOfferedCatalog(job.zone()));
+  }
+
+  /// Returns the changes to a lost read-only zone that exists again. Only the notes and the serial
+  /// come from the backup.
+  List<RRsetChange> lostChanges(LoadedZoneText loaded) {
+    var current = base.version().orElseThrow();
+    var changes = new ArrayList<RRsetChange>();
+    SavedZone.noteChanges(current.notes(), loaded.version().notes())
+        .filter(note ->
+            note.before() == null
+                && NoteRule.KEPT_BY_TRANSFER.includes(note.type())
+                && !NoteKind.PRIVATE.has(note.type()))
+        .forEach(changes::add);
+    if (RecoverySerials.controlsSerial(group.state().clusterSettings(), current)) {
+      changes.add(Soa.change(current, loaded.serial()).orElseThrow());
+    }
+    return changes;
   }
 
   /// Also adds the warnings about the difference to the job's tracker.

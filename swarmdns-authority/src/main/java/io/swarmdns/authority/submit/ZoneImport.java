@@ -1,7 +1,6 @@
 package io.swarmdns.authority.submit;
 
 import io.swarmdns.authority.edit.EditOutcome;
-import io.swarmdns.authority.restore.RecoverySerials;
 import io.swarmdns.authority.state.AutomaticChanges;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.Changeset;
@@ -10,14 +9,10 @@ import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.name.ZoneId;
-import io.swarmdns.zone.store.NoteKind;
-import io.swarmdns.zone.store.NoteRule;
-import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.SavedZone;
 import io.swarmdns.zone.store.Soa;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -162,20 +157,10 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
   }
 
   /// Keeps the newer content of a lost zone that has already been transferred or produced again.
-  /// Only the notes and the serial come from the backup.
   private EditOutcome completeLost(ImportRequests requests, LoadedZoneText loaded)
       throws InterruptedException {
     var current = requests.base().version().orElseThrow();
-    var changes = new ArrayList<RRsetChange>();
-    SavedZone.noteChanges(current.notes(), loaded.version().notes())
-        .filter(note ->
-            note.before() == null
-                && NoteRule.KEPT_BY_TRANSFER.includes(note.type())
-                && !NoteKind.PRIVATE.has(note.type()))
-        .forEach(changes::add);
-    if (RecoverySerials.controlsSerial(group.state().clusterSettings(), current)) {
-      changes.add(Soa.change(current, loaded.serial()).orElseThrow());
-    }
+    var changes = requests.lostChanges(loaded);
     if (changes.stream().allMatch(Soa::isOfSerialAlone)) {
       var edit = requests.difference(ZoneMessages.message(changes));
       return changes.isEmpty()

@@ -101,7 +101,9 @@ public record ImportPlanHandler(EditHandler edits) {
         summary.setDigest(ImportDigest.of(base, loaded.version()));
       }
       // The leader raises the serial of a new overlay above that of its base zone.
-      var shown = stored.serial() == loaded.serial() ? loaded.version() : stored;
+      boolean hasOtherSerial = stored.serial() != loaded.serial();
+      boolean keepsNewerRecords = job.header().getLost() && !base.isNew();
+      var shown = hasOtherSerial || keepsNewerRecords ? stored : loaded.version();
       lines(base, shown).send(summary.setToSerial(stored.serial()), responses);
     }
 
@@ -134,7 +136,7 @@ public record ImportPlanHandler(EditHandler edits) {
         throws InterruptedException {
       var header = job.header();
       var group = edits.group();
-      var author = EffectPreview.author(actor, header.getOverrideList());
+      var author = EffectPreview.author(actor, header);
       try (var plan = new PlannedZones(group.state())) {
         var kind = base.isNew() ? PlannedZone.Kind.CREATED : PlannedZone.Kind.CHANGED;
         plan.addVersions(job.zone(), kind, base.version().orElse(null), stored);
