@@ -66,7 +66,7 @@ final class ClusterOperations {
         IntStream.range(0, step.oneIn(4) ? 0 : 40)
             .mapToObj(",198.18.%d.0/24"::formatted)
             .collect(Collectors.joining());
-    step.call(
+    step.dryRunAndCall(
         AdminBlockingStub::applySteering,
         ApplySteeringRequest.class,
         "pools {name: 'office' targets {address: '%s'}} pools {name: 'standby' targets {address: '%s'}} policies {name: 'geo' rules {match: 'network=10.0.0.0/8%s' pools: 'office'} default_pools: ['web', 'standby']}"
@@ -103,10 +103,10 @@ final class ClusterOperations {
     var drains = new TreeSet<>(id.isEmpty() ? step.model.drains : step.model.zone(id).drains);
     var request = "targets: '%s' zone: '%s'".formatted(name, id);
     if (drains.remove(name)) {
-      step.call(AdminBlockingStub::undrainTargets, DrainTargetsRequest.class, request);
+      step.dryRunAndCall(AdminBlockingStub::undrainTargets, DrainTargetsRequest.class, request);
     } else {
       drains.add(name);
-      step.call(
+      step.dryRunAndCall(
           AdminBlockingStub::drainTargets, DrainTargetsRequest.class, request + " reason: 'test'");
     }
     if (id.isEmpty()) {

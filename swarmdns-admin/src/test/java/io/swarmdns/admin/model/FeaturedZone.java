@@ -160,7 +160,7 @@ enum FeaturedZone {
   }
 
   /// Adds a temporary record, and a switch of an existing RRset.
-  private static void addTimedChanges(Step step, String zone) {
+  private static void addTimedChanges(Step step, String zone) throws Exception {
     var owners = TimedOperations.owners(zone);
     TimedOperations.create(step, zone, owners.getFirst(), "add", 0, 1);
     TimedOperations.write(

@@ -60,13 +60,13 @@ final class HistoryOperations {
   }
 
   /// Asserts that an undo and a rollback without a serial are refused.
-  static void assertLastChangeIsKept(Step step, String id) {
+  static void assertLastChangeIsKept(Step step, String id) throws Exception {
     for (var edit :
         List.of(
             ZoneEdit.newBuilder().setUndoLast(true), ZoneEdit.newBuilder().setRollBackLast(true))) {
       var request = EditRequest.newBuilder();
       request.getChangesetBuilder().setRequestId(step.at.requestId()).addZones(edit.setOrigin(id));
-      var reply = step.at.admin().edit(request.build()).next();
+      var reply = PreviewComparison.sendEdit(step.at, request.build()).checkedOutcome();
       assertEquals(Refused.Kind.PRECONDITION, reply.getRefused().getKind(), reply::toString);
     }
   }

@@ -2,6 +2,7 @@ package io.swarmdns.admin.model;
 
 import static io.swarmdns.admin.model.LimitedAuthor.ACCEPTED;
 import static io.swarmdns.admin.model.LimitedAuthor.INCLUDE_PRIVATE;
+import static io.swarmdns.admin.model.ZoneRequests.isTakeover;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.swarmdns.admin.model.ZoneRequests.Creation;
@@ -165,10 +166,6 @@ final class LimitedAuthorRun {
     if (isTakeover(result)) {
       seen.add(Outcome.PRIVACY_REFUSED);
     }
-  }
-
-  private static boolean isTakeover(String result) {
-    return result.contains("the credential is not permitted to");
   }
 
   private void count(Outcome outcome, String result) {

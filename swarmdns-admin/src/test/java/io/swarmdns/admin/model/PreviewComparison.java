@@ -1,8 +1,13 @@
 package io.swarmdns.admin.model;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.grpc.StatusRuntimeException;
+import io.swarmdns.admin.TestNode;
 import io.swarmdns.proto.EditProgress;
+import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.proto.Refused;
@@ -13,16 +18,43 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
 
 /// Checks that the preview of a change has the refusals, the serials and the warnings of its
 /// commit. [Prediction] checks the predicted answers.
 record PreviewComparison(List<PlanPiece> preview, List<EditProgress> replies) {
+  /// Sends a preview and then its change. If the call of the change fails, the preview must have
+  /// failed with the same status.
+  static PreviewComparison send(
+      Callable<List<PlanPiece>> preview, Callable<List<EditProgress>> change) throws Exception {
+    List<PlanPiece> pieces;
+    try {
+      pieces = preview.call();
+    } catch (StatusRuntimeException previewed) {
+      var failure = assertThrows(StatusRuntimeException.class, change::call, previewed::toString);
+      assertEquals(failure.getMessage(), previewed.getMessage(), "the status of the preview");
+      throw failure;
+    }
+    var replies = assertDoesNotThrow(change::call, () -> "the preview was " + pieces);
+    return new PreviewComparison(pieces, replies);
+  }
+
+  static PreviewComparison sendEdit(TestNode at, EditRequest request) throws Exception {
+    return send(
+        () -> Step.all(at.admin().planEdit(request)), () -> Step.all(at.admin().edit(request)));
+  }
+
   /// The warnings follow the outcome.
   EditProgress outcome() {
     return replies.reversed().stream()
-        .filter(reply -> !reply.hasImporting())
+        .filter(reply -> !reply.hasImporting() && !reply.hasTimedChange())
         .findFirst()
         .orElseThrow();
+  }
+
+  EditProgress checkedOutcome() {
+    check();
+    return outcome();
   }
 
   void check() {
@@ -121,14 +153,14 @@ record PreviewComparison(List<PlanPiece> preview, List<EditProgress> replies) {
         "the warning text of the preview");
   }
 
-  /// Removes what depends on the moment: the result of an ALIAS lookup, and times in a message.
+  /// Removes the parts of a guard's warning that depend on the moment.
   private static Set<TextProblem> comparable(Set<TextProblem> warnings) {
     var comparable = new HashSet<TextProblem>();
     for (var warning : warnings) {
       if (warning.getCode().equals("guard")) {
         var message = warning.getMessage().replaceAll("\\d{4}-\\S+Z", "TIME");
         comparable.add(warning.toBuilder().setMessage(message).clearInformational().build());
-      } else if (!warning.getCode().equals("alias-unresolved")) {
+      } else {
         comparable.add(warning);
       }
     }

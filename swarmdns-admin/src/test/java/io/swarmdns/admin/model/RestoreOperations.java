@@ -130,10 +130,16 @@ final class RestoreOperations {
         var stream =
             new SavedZoneStreams(ZoneId.parse(id), step.cluster.settings())
                 .ofLost(version.get(), version.get().serial() + SERIAL_STEP, backup.settings());
+        var header =
+            at.header(id)
+                .setLost(true)
+                .setRestoreKeys(true)
+                .setGroup(ModelCluster.LAST_GROUP)
+                .setReportWarnings(true);
         var outcome =
-            at.importStream(
-                at.header(id).setLost(true).setRestoreKeys(true).setGroup(ModelCluster.LAST_GROUP),
-                stream);
+            PreviewComparison.send(
+                    () -> at.planStream(header, stream), () -> at.streamReplies(header, stream))
+                .checkedOutcome();
         assertTrue(outcome.hasCommitted(), outcome::toString);
         if (isMissing) {
           assertEquals(Optional.empty(), at.state.settings().get(Kind.LOST_ZONE, id));

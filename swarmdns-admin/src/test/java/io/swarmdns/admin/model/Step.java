@@ -1,6 +1,7 @@
 package io.swarmdns.admin.model;
 
 import static io.swarmdns.admin.model.ModelCluster.parse;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -27,6 +28,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Update;
@@ -174,6 +176,43 @@ final class Step {
     accepted();
   }
 
+  /// Like [#call], but first checks that a preview has the same reply or the same refusal.
+  ///
+  /// @param previewFields the fields that the preview adds to the request
+  <Q extends Message> void previewAndCall(
+      BiFunction<AdminGrpc.AdminBlockingStub, Q, Message> previewMethod,
+      String previewFields,
+      BiFunction<AdminGrpc.AdminBlockingStub, Q, Message> method,
+      Class<Q> type,
+      String request) {
+    String previewed;
+    try {
+      previewed =
+          previewMethod.apply(at.admin(), parse(type, request + " " + previewFields)).toString();
+    } catch (StatusRuntimeException e) {
+      previewed = e.getMessage();
+    }
+    note(request);
+    try {
+      var reply = method.apply(at.admin(), parse(type, request));
+      assertEquals(withoutTimes(reply.toString()), withoutTimes(previewed), "the preview");
+    } catch (StatusRuntimeException e) {
+      assertEquals(e.getMessage(), previewed, "the preview");
+      refused(e.getStatus());
+    }
+    accepted();
+  }
+
+  /// Like [#previewAndCall], for a request with the field `dry_run`.
+  <Q extends Message> void dryRunAndCall(
+      BiFunction<AdminGrpc.AdminBlockingStub, Q, Message> method, Class<Q> type, String request) {
+    previewAndCall(method, "dry_run: true", method, type, request);
+  }
+
+  private static String withoutTimes(String reply) {
+    return reply.replaceAll("since_millis: \\d+", "");
+  }
+
   /// @param edit the fields of a `ZoneEdit` other than the origin
   EditProgress edit(String id, String edit) throws Exception {
     note(id + " " + edit);
@@ -225,12 +264,10 @@ final class Step {
 
   /// Returns the outcome of the last change, after comparing it with the preview.
   private EditProgress outcome() {
-    var comparison = new PreviewComparison(preview, replies);
-    comparison.check();
-    return comparison.outcome();
+    return new PreviewComparison(preview, replies).checkedOutcome();
   }
 
-  private static <T> List<T> all(Iterator<T> messages) {
+  static <T> List<T> all(Iterator<T> messages) {
     var all = new ArrayList<T>();
     messages.forEachRemaining(all::add);
     return all;

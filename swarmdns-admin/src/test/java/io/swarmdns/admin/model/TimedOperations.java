@@ -4,6 +4,7 @@ import static io.swarmdns.admin.model.ModelCluster.parse;
 import static io.swarmdns.admin.model.ModelTimedChange.HOUR_MILLIS;
 import static io.swarmdns.admin.model.ModelTimedChange.LOW_TTL;
 import static io.swarmdns.admin.model.ModelTimedChange.TTL;
+import static io.swarmdns.admin.model.Step.all;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.swarmdns.admin.model.ModelTimedChange.Data;
@@ -15,7 +16,6 @@ import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.TimedEditRequest;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,7 +62,8 @@ final class TimedOperations {
   /// @param startHours 0 to start at once
   /// @param periodHours 0 for a permanent change
   static void create(
-      Step step, String id, String owner, String verb, int startHours, int periodHours) {
+      Step step, String id, String owner, String verb, int startHours, int periodHours)
+      throws Exception {
     var now = TimedChecks.read(step.cluster, id, owner);
     var given =
         new Data(now.equals(Data.NONE) || verb.equals("set") ? TTL : now.ttl(), step.some(TEXTS));
@@ -109,8 +110,12 @@ final class TimedOperations {
       request.getTimingBuilder().setLowerTtlSeconds(LOW_TTL);
     }
     step.note(id + " " + verb + " " + change);
-    var replies = all(step.at.admin().createTimedChange(request.build()));
-    assertEquals(isRefused, replies.getLast().hasRefused(), replies::toString);
+    var comparison =
+        PreviewComparison.send(
+            () -> all(step.at.admin().planTimedChange(request.build())),
+            () -> all(step.at.admin().createTimedChange(request.build())));
+    var replies = comparison.replies();
+    assertEquals(isRefused, comparison.checkedOutcome().hasRefused(), replies::toString);
     if (isRefused) {
       step.note("(refused)");
       step.skipIf(step.mayGiveUp);
@@ -137,7 +142,7 @@ final class TimedOperations {
 
   /// The model does not predict the guard mass-deletion for these names.
   private static EditRequest request(Step step, String id, String verb, String owner, Data data) {
-    var request = EditRequest.newBuilder();
+    var request = EditRequest.newBuilder().setReportWarnings(true);
     var operation =
         data.equals(Data.NONE)
             ? "remove_name: '" + owner + "'"
@@ -154,18 +159,12 @@ final class TimedOperations {
     return request.build();
   }
 
-  private static List<EditProgress> all(Iterator<EditProgress> replies) {
-    var all = new ArrayList<EditProgress>();
-    replies.forEachRemaining(all::add);
-    return all;
-  }
-
   private static void expect(Step step, String id, String owner, Data data) {
     assertEquals(data, TimedChecks.read(step.cluster, id, owner), owner + " in " + id);
   }
 
   /// Writes to a name of timed changes, as a second writer does.
-  static void overwrite(Step step) {
+  static void overwrite(Step step) throws Exception {
     var id = step.zone(zone -> !zone.isSecondary);
     var owner = step.pick(owners(id));
     int ttl = step.oneIn(2) ? TimedChecks.read(step.cluster, id, owner).ttl() : TTL;
@@ -176,9 +175,10 @@ final class TimedOperations {
         step.oneIn(4) ? Data.NONE : new Data(Math.max(LOW_TTL, ttl), step.some(TEXTS)));
   }
 
-  static void write(Step step, String id, String owner, Data data) {
+  static void write(Step step, String id, String owner, Data data) throws Exception {
     step.note(id + " " + owner + " " + data);
-    var outcome = all(step.at.admin().edit(request(step, id, "set", owner, data))).getLast();
+    var outcome =
+        PreviewComparison.sendEdit(step.at, request(step, id, "set", owner, data)).checkedOutcome();
     assertEquals(EditProgress.ProgressCase.COMMITTED, outcome.getProgressCase(), outcome::toString);
   }
 

@@ -273,7 +273,12 @@ final class ZoneOperations {
   static void release(Step step) {
     var id = step.zone(zone -> zone.isSecondary);
     step.model.zone(id).isSecondary = false;
-    step.call(AdminBlockingStub::releaseZone, ZoneRequest.class, "origin: '" + id + "'");
+    step.previewAndCall(
+        AdminBlockingStub::planRelease,
+        "",
+        AdminBlockingStub::releaseZone,
+        ZoneRequest.class,
+        "origin: '" + id + "'");
   }
 
   static void delete(Step step) throws Exception {
@@ -347,7 +352,7 @@ final class ZoneOperations {
         "origin: '%s' group: %d".formatted(id, zone.group));
   }
 
-  static void togglePrivacy(Step step) {
+  static void togglePrivacy(Step step) throws Exception {
     var id = step.zone(_ -> true);
     var zone = step.model.zone(id);
     if (zone.isPrivate) {

@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.admin.TestNode;
 import io.swarmdns.admin.backup.SavedZoneStreams;
 import io.swarmdns.authority.submit.Refusals;
+import io.swarmdns.proto.BatchItem;
 import io.swarmdns.proto.BatchRequest;
 import io.swarmdns.proto.BatchResult;
 import io.swarmdns.proto.EditProgress;
@@ -13,13 +14,15 @@ import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.Refused;
+import io.swarmdns.proto.WholeImport;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZonePrivacyRequest;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
 
 /// The requests that create one zone or change its visibility. Each returns
-/// [LimitedAuthor#ACCEPTED] or the reason for the refusal.
+/// [LimitedAuthor#ACCEPTED] or the reason for the refusal. Edits and imports are compared with
+/// their previews.
 ///
 /// @param group the placement group of a new zone
 record ZoneRequests(ModelCluster cluster, TestNode at, String id, int group) {
@@ -50,14 +53,13 @@ record ZoneRequests(ModelCluster cluster, TestNode at, String id, int group) {
       case REPLACE -> edit(wholeZone("replace"));
       case IMPORT -> importText(TEXT);
       case BATCH -> importInBatch();
-      case COPY ->
-          result(at.importText(header().setCopyOf(TEMPLATE).setMustBeNew(true), "").getLast());
+      case COPY -> importText(header().setCopyOf(TEMPLATE).setMustBeNew(true), "");
       case RESTORE -> restore(TEMPLATE);
       case UNDELETE -> edit("undelete: true group: " + group);
     };
   }
 
-  String createPrivate() {
+  String createPrivate() throws Exception {
     return edit(wholeZone("create") + " private: true");
   }
 
@@ -66,31 +68,38 @@ record ZoneRequests(ModelCluster cluster, TestNode at, String id, int group) {
   }
 
   private ImportHeader.Builder header() {
-    return at.header(id).setGroup(group);
+    return at.header(id).setGroup(group).setReportWarnings(true);
   }
 
   String importText(String text) throws Exception {
-    return result(at.importText(header(), text).getLast());
+    return importText(header(), text);
+  }
+
+  private String importText(ImportHeader.Builder header, String text) throws Exception {
+    return result(
+        PreviewComparison.send(
+            () -> at.plan(header, text), () -> at.importWithProgress(header, text)));
   }
 
   private String importInBatch() {
-    var batch = BatchRequest.newBuilder();
-    batch
-        .addItemsBuilder()
-        .getImportBuilder()
-        .setHeader(header())
-        .setText(ByteString.copyFromUtf8(TEXT));
-    var results = new ArrayList<BatchResult>();
-    at.admin().batch(batch.build()).forEachRemaining(results::add);
-    var only = results.getFirst();
-    return only.getAskAlone().isEmpty()
-        ? result(only.getProgressList().getLast())
-        : only.getAskAlone();
+    var whole = WholeImport.newBuilder().setHeader(header()).setText(ByteString.copyFromUtf8(TEXT));
+    var preview = batch(BatchItem.newBuilder().setPlanImport(whole));
+    var change = batch(BatchItem.newBuilder().setImport(whole));
+    return change.getAskAlone().isEmpty()
+        ? result(new PreviewComparison(preview.getPlanList(), change.getProgressList()))
+        : change.getAskAlone();
+  }
+
+  private BatchResult batch(BatchItem.Builder item) {
+    return Step.all(at.admin().batch(BatchRequest.newBuilder().addItems(item).build())).getFirst();
   }
 
   /// Imports the stream that a backup of the source zone would yield.
   String restore(String source) throws Exception {
-    return result(at.importStream(header(), saved(source)));
+    var stream = saved(source);
+    return result(
+        PreviewComparison.send(
+            () -> at.planStream(header(), stream), () -> at.streamReplies(header(), stream)));
   }
 
   private ByteString saved(String source) throws Exception {
@@ -101,20 +110,18 @@ record ZoneRequests(ModelCluster cluster, TestNode at, String id, int group) {
   }
 
   /// @param fields the fields of a `ZoneEdit` other than the origin
-  String edit(String fields) {
-    var replies = new ArrayList<EditProgress>();
-    at.admin().edit(request(fields)).forEachRemaining(replies::add);
-    return result(replies.getLast());
+  String edit(String fields) throws Exception {
+    return result(PreviewComparison.sendEdit(at, request(fields)));
   }
 
-  String setRecord(String owner, String type, String data) {
+  String setRecord(String owner, String type, String data) throws Exception {
     return edit(
         "operations {operations {set {owner: '%s' type: '%s' records: '%s'}}}"
             .formatted(owner, type, data));
   }
 
   private EditRequest request(String fields) {
-    var request = EditRequest.newBuilder();
+    var request = EditRequest.newBuilder().setReportWarnings(true);
     request
         .getChangesetBuilder()
         .setRequestId(at.requestId())
@@ -143,6 +150,27 @@ record ZoneRequests(ModelCluster cluster, TestNode at, String id, int group) {
 
   String previewImport() throws Exception {
     return result(at.plan(header(), TEXT).getFirst());
+  }
+
+  private String result(PreviewComparison change) {
+    // A preview cannot predict the refusal that only asks the client to retry.
+    boolean isRetry = change.outcome().getRefused().getKind() == Refused.Kind.MOVING;
+    if (!isRetry && !dependsOnNode(change)) {
+      change.check();
+    }
+    return result(change.outcome());
+  }
+
+  /// A documented exception: a node refuses a takeover if it cannot read the hidden overlay, and
+  /// the preview need not run on the leader.
+  private boolean dependsOnNode(PreviewComparison change) {
+    int overlayGroup = at.context.locator().groupOf(ZoneId.parse(Model.IN_VIEW)).orElse(0);
+    return overlayGroup == ModelCluster.LAST_GROUP
+        && isTakeover(result(change.preview().getFirst())) != isTakeover(result(change.outcome()));
+  }
+
+  static boolean isTakeover(String result) {
+    return result.contains("the credential is not permitted to");
   }
 
   private static String result(PlanPiece first) {

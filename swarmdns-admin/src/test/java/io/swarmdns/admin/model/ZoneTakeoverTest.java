@@ -70,11 +70,11 @@ class ZoneTakeoverTest {
     assertEquals(ACCEPTED, zone(Model.IN_VIEW, group).importText(INTERNAL_TEXT));
   }
 
-  private void createOverlay() {
+  private void createOverlay() throws Exception {
     assertEquals(ACCEPTED, zone(Model.IN_VIEW).edit("overlay: true"));
   }
 
-  private void override(String owner, String type, String data) {
+  private void override(String owner, String type, String data) throws Exception {
     assertEquals(ACCEPTED, zone(Model.IN_VIEW).setRecord(owner, type, data));
   }
 
