@@ -23,6 +23,8 @@ import java.util.concurrent.Callable;
 /// Checks that the preview of a change has the refusals, the serials and the warnings of its
 /// commit. [Prediction] checks the predicted answers.
 record PreviewComparison(List<PlanPiece> preview, List<EditProgress> replies) {
+  private static final String TIME = "\\d{4}-\\S+Z";
+
   /// Sends a preview and then its change. If the call of the change fails, the preview must have
   /// failed with the same status.
   static PreviewComparison send(
@@ -153,16 +155,16 @@ record PreviewComparison(List<PlanPiece> preview, List<EditProgress> replies) {
         "the warning text of the preview");
   }
 
-  /// Removes the parts of a guard's warning that depend on the moment.
+  /// Removes the parts of the warnings that depend on the moment.
   private static Set<TextProblem> comparable(Set<TextProblem> warnings) {
     var comparable = new HashSet<TextProblem>();
     for (var warning : warnings) {
-      if (warning.getCode().equals("guard")) {
-        var message = warning.getMessage().replaceAll("\\d{4}-\\S+Z", "TIME");
-        comparable.add(warning.toBuilder().setMessage(message).clearInformational().build());
-      } else {
-        comparable.add(warning);
-      }
+      var builder =
+          warning.toBuilder()
+              .setMessage(warning.getMessage().replaceAll(TIME, "TIME"))
+              .setAdvice(warning.getAdvice().replaceAll(TIME, "TIME"));
+      comparable.add(
+          (warning.getCode().equals("guard") ? builder.clearInformational() : builder).build());
     }
     return comparable;
   }
