@@ -241,13 +241,16 @@ public record ZoneChecks(NameHash hasher, WholeZones wholeZones) implements Zone
   /// leads back to it.
   void sourceErrorsAt(ZoneVersion version, Collection<DomainName> names, Findings findings) {
     var name = new ParsedName(hasher);
-    checkSources(
-        version,
-        names.stream().flatMap(owner -> SourceRecord.at(version, owner).stream()).toList(),
-        name,
-        (owner, type) -> SourceRecord.isDerived(version, owner, type),
-        findings);
-    Reference.reachabilityFence(name); // It owns off-heap memory.
+    try {
+      checkSources(
+          version,
+          names.stream().flatMap(owner -> SourceRecord.at(version, owner).stream()).toList(),
+          name,
+          (owner, type) -> SourceRecord.isDerived(version, owner, type),
+          findings);
+    } finally {
+      Reference.reachabilityFence(name); // It owns off-heap memory.
+    }
   }
 
   /// Returns a warning for each NS, MX or SRV record whose target is one of the given names and has
