@@ -40,7 +40,7 @@ record ClusterFindings(Set<ZoneFinding> findings) {
     ZONE_FILE
   }
 
-  /// Checks those of the zones that exist.
+  /// Checks the given zones, and skips those that do not exist.
   static ClusterFindings of(ModelCluster cluster, Collection<String> zones) {
     var holder = cluster.holder().node;
     var findings = new HashSet<ZoneFinding>();
@@ -75,7 +75,7 @@ record ClusterFindings(Set<ZoneFinding> findings) {
   ///
   /// @param source names the warnings in a failure
   /// @param named the zones that the request names
-  /// @param changed those of them that have changed, and the overlays that have followed them
+  /// @param changed the named zones that have changed, and the overlays that have followed them
   void assertReported(
       String source,
       List<TextProblem> warnings,

@@ -107,7 +107,7 @@ public record ChangeWarnings(
     return all;
   }
 
-  /// Loading a file does not check what the request's changes of a base zone do to its overlay.
+  /// The loader of an overlay's file does not see the same request's changes of the base zone.
   private static boolean inheritsChanges(PlannedZones plan, ZoneId zone) {
     var planned = plan.find(zone).orElseThrow();
     return plan.find(ZoneId.of(zone.origin())).isPresent()
