@@ -191,13 +191,9 @@ public final class EffectPreview {
         Protection.of(context.clusterSettings(), id).hasGuards()
             ? new RemoteZoneReader(context).read(id)
             : Optional.<ZoneVersion>empty();
-    try {
-      return copy.isEmpty()
-          ? unknown(id)
-          : analyze(guards, copy.get(), Optional.of(zone), Optional.empty());
-    } finally {
-      copy.ifPresent(ZoneVersion::release);
-    }
+    return copy.isEmpty()
+        ? unknown(id)
+        : analyze(guards, plan.adopt(copy.get()), Optional.of(zone), Optional.empty());
   }
 
   private static Verdict unknown(ZoneId zone) {

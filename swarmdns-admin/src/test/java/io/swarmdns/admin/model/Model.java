@@ -190,10 +190,10 @@ final class Model {
 
   /// An override ends before its comments are realigned, so the former comments count too.
   private boolean restoresBase(RRsetKey key, ModelRRset before, ModelRRset after) {
-    var inherited = zone(BASE).get(key);
-    return after.equals(inherited)
+    var inherited = zone(BASE).get(key).withUpdateMark(false);
+    return after.withUpdateMark(false).equals(inherited)
         || (after.equals(before.withRecords(Set.of()))
-            && after.withComments(before.comments()).equals(inherited));
+            && after.withComments(before.comments()).withUpdateMark(false).equals(inherited));
   }
 
   Optional<RRsetKey> source(String id, String owner) {

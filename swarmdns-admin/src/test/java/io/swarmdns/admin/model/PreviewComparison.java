@@ -148,6 +148,9 @@ record PreviewComparison(List<PlanPiece> preview, List<EditProgress> replies) {
       reported.removeIf(warning -> warning.getCode().equals("guard"));
       previewed.removeIf(warning -> warning.getCode().equals("guard"));
     }
+    if (reportedText.endsWith("outside your scope")) {
+      return; // A documented exception: the joined text is withheld as a whole.
+    }
     assertEquals(comparable(reported), comparable(previewed), "the warnings of the preview");
     assertEquals(
         clauses(reportedText),

@@ -12,7 +12,6 @@ import io.swarmdns.authority.state.PlannedZones;
 import io.swarmdns.proto.RRsetKey;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Proposal;
-import io.swarmdns.zone.store.ZoneVersion;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -92,13 +91,12 @@ record GuardEvidence(
         return new ImpactAnalysis(state, plan, check, current.get(), after, 0).ofWholeZone();
       }
     }
-    var copy = state.guardServices().orElseThrow().copyOf(zone);
-    try {
-      return copy.isEmpty()
-          ? ChangeImpact.unknown(zone)
-          : new ImpactAnalysis(state, plan, check, copy.get(), after, 0).ofWholeZone();
-    } finally {
-      copy.ifPresent(ZoneVersion::release);
-    }
+    return state
+        .guardServices()
+        .orElseThrow()
+        .copyOf(zone)
+        .map(copy -> new ImpactAnalysis(state, plan, check, plan.adopt(copy), after, 0))
+        .map(ImpactAnalysis::ofWholeZone)
+        .orElseGet(() -> ChangeImpact.unknown(zone));
   }
 }

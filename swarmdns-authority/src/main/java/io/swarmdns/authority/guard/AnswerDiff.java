@@ -153,6 +153,9 @@ final class AnswerDiff {
             .orElse(new Answer(Result.NO_ZONE, List.of(), name));
     boolean isReferred =
         old.result() == Result.REFERRAL && type != RrType.NS && next.result() != Result.DATA;
+    if (next.result() == Result.NODATA && keepsOtherFamily(name, type)) {
+      return Optional.empty();
+    }
     var match = before.names.match(name);
     var outcome =
         isReferred
@@ -175,6 +178,15 @@ final class AnswerDiff {
                     : next.end().toString())
             .setCachedSeconds(
                 cachedSeconds(old, isReferred ? before.rrsets(name).get(type) : null)));
+  }
+
+  /// A stand-in claims both address families, although its source record may have only one.
+  private boolean keepsOtherFamily(DomainName name, int type) {
+    int other = type == RrType.A ? RrType.AAAA : RrType.A;
+    return AliasFamilies.TYPES.contains(type)
+        && before.isStandIn(name, type)
+        && before.isStandIn(name, other)
+        && after.orElseThrow().answer(name, other).result() == Result.DATA;
   }
 
   /// Whether a host's alias no longer leads to addresses, or only to IPv6 addresses.

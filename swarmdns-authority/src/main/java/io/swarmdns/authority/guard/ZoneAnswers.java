@@ -98,6 +98,11 @@ final class ZoneAnswers {
     return rrsets;
   }
 
+  /// Whether an RRset is only the stand-in of [#rrsets].
+  boolean isStandIn(DomainName owner, int type) {
+    return SourceRecord.isDerived(zone, owner, type) && names.records(owner, type).isEmpty();
+  }
+
   /// Returns the types for which a name has data, including a wildcard's, and glue.
   Set<Integer> types(DomainName name) {
     var match = names.match(name);
@@ -176,6 +181,11 @@ final class ZoneAnswers {
   void forEachAtOrBelow(DomainName top, Consumer<DomainName> visitor) {
     if (names.exists(top)) {
       nodes.forEachAtOrBelow(zone, top, visitor);
+      // A name has no node while its only records are not derived, as in a copy from another node.
+      SourceRecord.atOrBelow(zone, top)
+          .map(SourceRecord::owner)
+          .filter(owner -> nodes.find(zone, owner) == 0)
+          .forEach(visitor);
     }
   }
 

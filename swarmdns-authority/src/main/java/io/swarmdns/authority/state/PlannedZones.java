@@ -100,11 +100,14 @@ public final class PlannedZones implements AutoCloseable {
     if (kind == Kind.CREATED) {
       addEdit(id, kind, changes);
     } else {
-      // The copy has no derived data.
-      Supplier<Optional<ZoneVersion>> steeredCopier =
-          () -> copier.get().map(copy -> steered(own(copy), Optional.empty()));
-      add(id, kind, Optional.of(changes), () -> edited(steeredCopier.get(), changes));
+      add(id, kind, Optional.of(changes), () -> edited(copier.get().map(this::adopt), changes));
     }
+  }
+
+  /// Takes over the reference to a zone that was copied from another node, and adds the derived
+  /// data of its pools, which a copy lacks.
+  public ZoneVersion adopt(ZoneVersion copy) {
+    return steered(own(copy), Optional.empty());
   }
 
   private Versions edited(Optional<ZoneVersion> base, List<RRsetChange> changes) {

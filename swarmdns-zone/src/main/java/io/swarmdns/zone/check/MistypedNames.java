@@ -4,6 +4,7 @@ import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ParsedName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.RecordTypes;
 import java.nio.ByteBuffer;
@@ -22,12 +23,14 @@ final class MistypedNames {
   /// Two or more labels, of which the last could be a top-level domain.
   private static final Pattern QUALIFIED = Pattern.compile(".+\\.([a-z]{2,}|xn--[a-z0-9-]+)\\.");
 
+  private final ZoneVersion version;
   private final DomainName origin;
   private final NodeFinder names;
   private final Findings findings;
 
   /// @param name a working buffer, which is overwritten with each target name
   MistypedNames(ZoneVersion version, ParsedName name, Findings findings) {
+    this.version = version;
     origin = version.origin();
     names = new NodeFinder(version, name);
     this.findings = findings;
@@ -45,7 +48,7 @@ final class MistypedNames {
 
     boolean isInZone = !origin.equals(DomainName.ROOT) && names.setName(target.wire());
     // A name is taken as intended if its ancestor directly below the apex exists.
-    if (isInZone && (names.depth() == 0 || names.find(names.depth() - 1) != 0)) {
+    if (isInZone && (names.depth() == 0 || hasTopmostAncestor(target))) {
       return;
     }
     String written = target.toString();
@@ -62,6 +65,14 @@ final class MistypedNames {
       String advice = "if you meant " + written + ", add the trailing dot";
       warn(node, type, data, subject + " does not exist in the zone", advice);
     }
+  }
+
+  private boolean hasTopmostAncestor(DomainName target) {
+    if (names.find(names.depth() - 1) != 0) {
+      return true;
+    }
+    var top = target.upwards().skip(names.depth() - 1L).findFirst().orElseThrow();
+    return SourceRecord.atOrBelow(version, top).findAny().isPresent();
   }
 
   /// Checks the RNAME field of an SOA record.

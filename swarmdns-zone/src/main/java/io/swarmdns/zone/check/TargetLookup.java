@@ -92,9 +92,7 @@ final class TargetLookup {
   }
 
   private boolean hasSources(DomainName top) {
-    return version.notes().byOwner().tailMap(top, true).keySet().stream()
-        .takeWhile(owner -> owner.isAtOrBelow(top))
-        .anyMatch(owner -> SourceRecord.at(version, owner).isPresent());
+    return SourceRecord.atOrBelow(version, top).findAny().isPresent();
   }
 
   /// Classifies a non-existent target by the wildcard below its closest encloser (RFC 4592 §3.3.1).

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /// The POOL, STEER, ALIAS or LUA RRset of a name. A source record is stored as a note and is never
 /// served. The name's A, AAAA and CNAME records are derived from it ([Derivation]).
@@ -76,6 +77,15 @@ public record SourceRecord(DomainName owner, int type, RRsetData data, Reach rea
       }
     }
     return false;
+  }
+
+  /// Returns the source records at or below a name. Their names have no nodes until their records
+  /// are derived.
+  @Internal
+  public static Stream<SourceRecord> atOrBelow(ZoneVersion zone, DomainName top) {
+    return zone.notes().byOwner().tailMap(top, true).entrySet().stream()
+        .takeWhile(each -> each.getKey().isAtOrBelow(top))
+        .flatMap(each -> of(each.getKey(), each.getValue()).stream());
   }
 
   /// Returns whether an RRset or note is maintained by the cluster on behalf of a source record.

@@ -43,16 +43,19 @@ record InheritanceWarnings(Settings settings, ZoneId own, ZoneId inherited) {
         .map(inherited -> new InheritanceWarnings(settings, own, inherited));
   }
 
-  Stream<Problem> ofOverlay() {
-    return Stream.concat(ofQueries(), ofUpdates());
+  /// @param isPrivate the overlay's privacy, which the settings do not know before its creation
+  Stream<Problem> ofOverlay(boolean isPrivate) {
+    var acl =
+        new Acl(
+            settings, id -> id.equals(own) ? isPrivate : settings.isPrivate(id), _ -> List.of());
+    return Stream.concat(ofQueries(acl), ofUpdates(acl));
   }
 
   /// A client that may not query a private overlay is answered from the base zone.
-  private Stream<Problem> ofQueries() {
+  private Stream<Problem> ofQueries(Acl acl) {
     if (!settings.isPrivate(inherited)) {
       return Stream.empty();
     }
-    var acl = new Acl(settings);
     return grantees(Grant.Verb.QUERY)
         .filter(requester -> acl.decide(Grant.Verb.QUERY, inherited, requester).allowed())
         .filter(requester -> !acl.decide(Grant.Verb.QUERY, own, requester).allowed())
@@ -69,8 +72,8 @@ record InheritanceWarnings(Settings settings, ZoneId own, ZoneId inherited) {
                 .inZone(own));
   }
 
-  private Stream<Problem> ofUpdates() {
-    var acl = new Acl(settings);
+  private Stream<Problem> ofUpdates(Acl acl) {
+
     return updaters()
         .filter(requester -> !acl.decidePrerequisites(own, requester).allowed())
         .limit(1)

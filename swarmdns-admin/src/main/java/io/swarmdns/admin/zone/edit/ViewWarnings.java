@@ -242,9 +242,14 @@ public record ViewWarnings(AdminContext context) {
   }
 
   private Stream<Problem> ofOverlay(ZoneVersion zone) {
+    // The setting of a deleted zone can outlast that zone.
+    boolean isPrivate =
+        zone.isPrivate()
+            || (context.locator().isKnown(zone.id())
+                && context.clusterSettings().isPrivate(zone.id()));
     return zone.isOverlay()
         ? InheritanceWarnings.of(context.locator(), zone.id()).stream()
-            .flatMap(InheritanceWarnings::ofOverlay)
+            .flatMap(twin -> twin.ofOverlay(isPrivate))
         : Stream.empty();
   }
 
