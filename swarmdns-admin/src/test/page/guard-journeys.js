@@ -71,7 +71,7 @@ test("the draft and the previews show the findings that a change would add, in a
   await click(/^Delete www A /);
   await click(/^Delete www AAAA /);
   await see("3 warnings", page.locator(".draft"));
-  await see("After the commit: the target www", page.locator(".records tr", { hasText: "10 www" }));
+  await see("After the commit: MX target www", page.locator(".records tr", { hasText: "10 www" }));
   const old = page.locator(".records tr", { hasText: "20 gone" });
   assert.equal(await old.getByText("After the commit").count(), 0);
   await look("draft-findings");
