@@ -5,11 +5,11 @@ import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.ctl.output.Printable;
+import io.swarmdns.ctl.typed.SystemTimeZone;
 import io.swarmdns.proto.TimedChangeInfo;
 import io.swarmdns.proto.TimetableEntry;
 import io.swarmdns.proto.TimetableEntry.Event;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
@@ -119,8 +119,8 @@ public record TimedChangeOutput(TimedChangeInfo change) {
   }
 
   private static String localTime(TimetableEntry entry) {
-    return LOCAL_TIME.format(
-        Instant.ofEpochMilli(entry.getTimeMillis()).atZone(ZoneId.systemDefault()));
+    var time = Instant.ofEpochMilli(entry.getTimeMillis());
+    return LOCAL_TIME.format(time.atOffset(SystemTimeZone.offsetAt(time)));
   }
 
   void fields(JsonOutput json) {

@@ -16,7 +16,7 @@ public final class TimingOptions {
       paramLabel = "TIME",
       converter = FutureTime.class,
       description =
-          "Make the change later, for example at 2027-03-01T22:00Z. Without Z or an offset, the time is local.")
+          "Make the change later, for example at 2027-03-01T22:00Z. Without Z or an offset, the time is local. 23:00 means the next such time.")
   private @Nullable Instant at;
 
   @Option(
