@@ -187,6 +187,9 @@ record ZoneAdminOperations(
     rows.streaming(AdminGrpc.getEndTimedChangeMethod(), EDIT, timed::end)
         .routeByZone(EndTimedChangeRequest::getOrigin)
         .httpAt("POST zones/{zone}/timed-changes/{id}/cancel");
+    rows.streaming(AdminGrpc.getPlanTimedChangeEndMethod(), EDIT, timed::planEnd)
+        .routeByZone(EndTimedChangeRequest::getOrigin)
+        .httpAt("POST zones/{zone}/timed-changes/{id}/cancel");
     var list = new TimedChangeListHandler(context, groups);
     rows.streaming(AdminGrpc.getListTimedChangesMethod(), READ, list::list)
         .forwardable()

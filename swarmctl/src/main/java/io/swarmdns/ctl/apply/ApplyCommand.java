@@ -191,7 +191,7 @@ public final class ApplyCommand extends PreviewCommand {
     var code =
         differs && !edit.dryRun() ? confirmAndCommit(session, order) : finishPreview(session);
     // The other changes are committed first, so that no client of dynamic updates can hold them up.
-    var contradiction = forecast.contradictions().filter(_ -> settings.isPresent());
+    var contradiction = forecast.contradictions();
     contradiction.ifPresent(session::note);
     if (changedZones().isEmpty() && settings.filter(SettingsPlan::hasChanges).isEmpty()) {
       edit.reportUnstoredComment(session);

@@ -9,6 +9,7 @@ import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
+import io.swarmdns.ctl.edit.RevertPeriod;
 import io.swarmdns.ctl.edit.TimedChangeOutput;
 import io.swarmdns.ctl.edit.TimedChangeReader;
 import io.swarmdns.ctl.edit.WrappingCall;
@@ -24,12 +25,13 @@ import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `swarmctl change`: lists, confirms and cancels timed changes.
+/// `swarmctl change`: lists, confirms, cancels and extends timed changes.
 @Command(
     name = "change",
-    description = "Lists, confirms and cancels scheduled and temporary changes.",
+    description = "Lists, confirms, cancels and extends scheduled and temporary changes.",
     footer = {
       "",
       "The options --at and --for of swarmctl record set, add, delete and batch create these changes.",
@@ -41,7 +43,7 @@ import picocli.CommandLine.Parameters;
 public final class ChangeCommand extends CommandGroup {
   @Override
   public List<AnnotatedElement> commands() {
-    return List.of(ListChanges.class, Confirm.class, Cancel.class);
+    return List.of(ListChanges.class, Confirm.class, Cancel.class, Extend.class);
   }
 
   @Command(
@@ -100,8 +102,8 @@ public final class ChangeCommand extends CommandGroup {
       })
   static final class Confirm extends EndCommand {
     @Override
-    Action action() {
-      return Action.CONFIRM;
+    EndTimedChangeRequest.Builder request() {
+      return EndTimedChangeRequest.newBuilder().setAction(Action.CONFIRM);
     }
   }
 
@@ -118,8 +120,29 @@ public final class ChangeCommand extends CommandGroup {
       })
   static final class Cancel extends EndCommand {
     @Override
-    Action action() {
-      return Action.CANCEL;
+    EndTimedChangeRequest.Builder request() {
+      return EndTimedChangeRequest.newBuilder().setAction(Action.CANCEL);
+    }
+  }
+
+  @Command(
+      name = "extend",
+      description = "Postpones the revert of a temporary change.",
+      footer = {"", "Example:", "  swarmctl change extend example.org 3fa2c1d0 --by 2h"})
+  static final class Extend extends EndCommand {
+    @Option(
+        names = "--by",
+        required = true,
+        paramLabel = "DURATION",
+        converter = RevertPeriod.class,
+        description = "Period to add, such as 30m or 7d.")
+    private Duration period = Duration.ZERO;
+
+    @Override
+    EndTimedChangeRequest.Builder request() {
+      return EndTimedChangeRequest.newBuilder()
+          .setAction(Action.EXTEND)
+          .setExtendSeconds(Math.toIntExact(period.toSeconds()));
     }
   }
 
@@ -130,15 +153,15 @@ public final class ChangeCommand extends CommandGroup {
     @Parameters(index = "1", paramLabel = "ID", description = "ID from swarmctl change list.")
     private String id = "";
 
-    abstract Action action();
+    /// Returns the request without the zone, the ID and the changeset.
+    abstract EndTimedChangeRequest.Builder request();
 
     @Override
     protected final ExitCode run(CommandSession session) throws InterruptedException {
-      var request =
-          EndTimedChangeRequest.newBuilder().setOrigin(zone.id()).setId(id).setAction(action());
+      var request = request().setOrigin(zone.id()).setId(id);
       var changeset = new ChangesetCall(edit.changeset(zone.id()).build(), edit.level());
       var exitCode = new EditRunner(session, edit, "").run(new EndCall(request.build(), changeset));
-      if (exitCode == ExitCode.DONE) {
+      if (exitCode == ExitCode.DONE && !edit.dryRun() && request.getAction() != Action.EXTEND) {
         session.print(
             "if the zone is in Git, check its file with swarmctl diff, because apply no longer leaves these records alone");
       }
@@ -156,10 +179,10 @@ public final class ChangeCommand extends CommandGroup {
     }
 
     @Override
-    public ZoneChangePlan plan(CommandSession session) {
-      throw CommandFailure.usage(
-          "this command has no preview, so it accepts neither --dry-run nor --strict; for the records of the change, run: swarmctl change list "
-              + request.getOrigin());
+    public ZoneChangePlan plan(CommandSession session) throws InterruptedException {
+      var preview = request.toBuilder().setEdit(edit.request(0, Duration.ZERO)).build();
+      return ZoneChangePlan.show(
+          session, session.cluster().stream(admin -> admin.planTimedChangeEnd(preview)));
     }
   }
 }

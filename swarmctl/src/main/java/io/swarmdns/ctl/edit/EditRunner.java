@@ -40,6 +40,7 @@ public final class EditRunner implements EditSubmitter.Listener {
   private final Set<Object> warned = new HashSet<>();
   private final List<String> previewed = new ArrayList<>();
   private boolean changedNothing;
+  private int unappliedRRsets;
   private Refused.Kind refusal = Refused.Kind.KIND_UNSPECIFIED;
   private String bulkZone = "";
   private Optional<TimedChangeOutput> timedChange = Optional.empty();
@@ -53,6 +54,7 @@ public final class EditRunner implements EditSubmitter.Listener {
 
   /// Suppresses the warnings that the preview of the edit has already printed.
   public EditRunner afterPreview(PlanSummary preview) {
+    unappliedRRsets = preview.getUnappliedRrsets();
     warned.add(preview.getWarning());
     warned.addAll(preview.getWarningsList());
     previewed.add(preview.getWarning());
@@ -108,6 +110,9 @@ public final class EditRunner implements EditSubmitter.Listener {
     session.printJson(json -> {
       fields(json, outcome, id);
       timedChange.ifPresent(change -> change.fields(json));
+      if (unappliedRRsets > 0) {
+        json.field("unapplied_rrsets", unappliedRRsets);
+      }
     });
     return report(outcome, id);
   }
@@ -144,6 +149,7 @@ public final class EditRunner implements EditSubmitter.Listener {
   private ExitCode plan(EditCall call) throws InterruptedException {
     var plan = call.plan(session);
     changedNothing = plan.changesNothing();
+    unappliedRRsets = plan.summary().getUnappliedRrsets();
     Optional.ofNullable(plan.refused()).ifPresent(refused -> refusal = refused.getKind());
     session.printJson(plan::fields);
     plan.printRefusal(session, file);
@@ -216,7 +222,8 @@ public final class EditRunner implements EditSubmitter.Listener {
     }
     changedNothing = committed.getZonesCount() == 0;
     if (changedNothing) {
-      session.print((Printable.of(bulkZone) + " no changes were needed").strip());
+      var result = unappliedRRsets > 0 ? " nothing was changed" : " no changes were needed";
+      session.print((Printable.of(bulkZone) + result).strip());
       options.reportUnstoredComment(session);
     }
     if (committed.getRepeated()) {
@@ -225,6 +232,20 @@ public final class EditRunner implements EditSubmitter.Listener {
     if (bulkZone.isEmpty()) {
       session.terminal().flush();
     }
+  }
+
+  /// Returns the exit code of an import, which is not done if a part of its file was not applied.
+  public ExitCode withUnapplied(ExitCode code) {
+    if (unappliedRRsets == 0 || !code.isCommitted()) {
+      return code;
+    }
+    printErrors(
+        List.of(
+            "the file's data for %s %s applied, because of timed changes or dynamic updates"
+                .formatted(
+                    Plural.of(unappliedRRsets, "RRset"),
+                    options.dryRun() ? "would not be" : "was not")));
+    return code.worst(ExitCode.DIFFERENT);
   }
 
   /// Whether the zone was already in the requested state.
@@ -256,6 +277,7 @@ public final class EditRunner implements EditSubmitter.Listener {
   @Override
   public void importing(ImportProgress progress) {
     session.cluster().diagnostics().addFrom(progress);
+    unappliedRRsets = Math.max(unappliedRRsets, progress.getUnappliedRrsets());
     if (warned.add(progress.getWarning())) {
       session.warn(withoutPreviewed(progress.getWarning()));
     }

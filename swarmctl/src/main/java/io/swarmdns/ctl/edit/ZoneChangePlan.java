@@ -227,6 +227,9 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
     if (summary.getDeferredRrsets() > 0) {
       json.field("deferred_rrsets", summary.getDeferredRrsets());
     }
+    if (summary.getUnappliedRrsets() > 0) {
+      json.field("unapplied_rrsets", summary.getUnappliedRrsets());
+    }
     if (summary.hasTimedChange()) {
       new TimedChangeOutput(summary.getTimedChange()).fields(json);
     }

@@ -16,7 +16,7 @@ public enum ExitCode {
   UNREACHABLE(4),
   /// The edit is committed, but at least one node does not serve it yet.
   NOT_LIVE(5),
-  /// `swarmctl diff` has found differences, or some remain after `swarmctl apply`.
+  /// `swarmctl diff` has found differences, or a part of a file was not applied.
   DIFFERENT(6);
 
   private final int number;

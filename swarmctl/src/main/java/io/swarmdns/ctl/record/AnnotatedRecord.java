@@ -75,16 +75,13 @@ record AnnotatedRecord(String zone, NotedRRset rrset, String data, RRsetComment 
 
   /// Ends a listing, and adds the annotated records separately, because scripts take each listed
   /// record for a served one.
-  static void appendTo(Listing<?> listing, CommandSession session, List<AnnotatedRecord> rows) {
-    appendTo(listing, session, rows, List.of());
-  }
-
   static void appendTo(
       Listing<?> listing,
       CommandSession session,
       List<AnnotatedRecord> rows,
-      List<TimedChangeInfo> timed) {
-    if (rows.isEmpty() && timed.isEmpty()) {
+      List<TimedChangeInfo> timed,
+      List<PendingRecord> pending) {
+    if (rows.isEmpty() && timed.isEmpty() && pending.isEmpty()) {
       listing.end();
       return;
     }
@@ -95,6 +92,9 @@ record AnnotatedRecord(String zone, NotedRRset rrset, String data, RRsetComment 
           if (!timed.isEmpty()) {
             TimedChangeOutput.COLUMNS.array(json, "timed_changes", timed);
           }
+          if (!pending.isEmpty()) {
+            PendingRecord.COLUMNS.array(json, "pending_records", pending);
+          }
         });
     printLines(
         session,
@@ -104,6 +104,10 @@ record AnnotatedRecord(String zone, NotedRRset rrset, String data, RRsetComment 
         session,
         "timed changes:",
         timed.stream().map(it -> new TimedChangeOutput(it).mark()).toList());
+    printLines(
+        session,
+        "records that timed changes will write:",
+        pending.stream().map(PendingRecord::text).toList());
   }
 
   private static void printLines(CommandSession session, String heading, List<String> lines) {

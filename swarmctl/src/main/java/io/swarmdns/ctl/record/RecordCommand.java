@@ -133,7 +133,8 @@ public final class RecordCommand extends CommandGroup {
         AnnotatedRecord.fetch(session, filter.zone(), selection)
             .filter(row -> row.data().toLowerCase(Locale.ROOT).contains(value))
             .toList(),
-        timedChanges(filter, request.getOwner()));
+        timedChanges(filter, request.getOwner()),
+        List.of());
   }
 
   private List<TimedChangeInfo> timedChanges(RecordFilter filter, String owner)

@@ -12,12 +12,14 @@ import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.NotedRRset;
+import io.swarmdns.proto.SearchReply;
 import io.swarmdns.proto.SearchRequest;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.zone.input.NameInput;
 import io.swarmdns.zone.input.ReverseNames;
 import io.swarmdns.zone.text.AddressText;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +36,7 @@ import picocli.CommandLine.Parameters;
         "Replaces an address or a target name in all zones, after a preview and confirmation.",
     footer = {
       "",
-      "An address is replaced in A and AAAA records, and a name in the targets of CNAME, DNAME, NS, PTR, ALIAS, MX, SRV, SVCB and HTTPS records. Other matches, such as SPF text, are listed but not changed. Each zone is committed separately.",
+      "An address is replaced in A and AAAA records, and a name in the targets of CNAME, DNAME, NS, PTR, ALIAS, MX, SRV, SVCB and HTTPS records. Other matches, such as SPF text and the records of timed changes, are listed but not changed. Each zone is committed separately.",
       "",
       "Examples:",
       "  swarmctl record replace 192.0.2.1 192.0.2.9",
@@ -56,6 +58,21 @@ final class RecordReplaceCommand extends SwarmCommand {
   @Mixin private ViewOption view = new ViewOption();
   @Mixin private EditOptions edit = new EditOptions();
   @Mixin private YesOption yes = new YesOption();
+
+  /// The records of timed changes that have the old or the new value.
+  private record HeldRecords(List<SearchReply.Hit> hits) {
+    /// Returns the ID of a timed change to which one of the records belongs.
+    Optional<String> changeOf(String zone, NotedRRset rrset, List<String> records) {
+      return hits.stream()
+          .filter(hit ->
+              hit.getOrigin().equals(zone)
+                  && hit.getRrset().getOwner().equals(rrset.getOwner())
+                  && hit.getRrset().getType().equals(rrset.getType())
+                  && records.contains(hit.getRrset().getRecords(0)))
+          .map(SearchReply.Hit::getTimedChange)
+          .findFirst();
+    }
+  }
 
   @Override
   protected void checkArguments() {
@@ -94,10 +111,15 @@ final class RecordReplaceCommand extends SwarmCommand {
     for (var hit : search.find(oldValue, SearchRequest.Place.RECORD)) {
       byZone.computeIfAbsent(hit.getOrigin(), _ -> new ArrayList<>()).add(hit.getRrset());
     }
+    var timed = search.findTimed(oldValue);
+    var held =
+        new HeldRecords(
+            Stream.concat(timed.stream(), search.findTimed(newValue).stream()).toList());
     search.requireComplete();
+    PendingRecord.of(timed).forEach(record -> session.note("not changed: " + record.text()));
     var changesets = new ArrayList<Changeset>();
     for (var zone : byZone.entrySet()) {
-      changeset(session, zone.getKey(), zone.getValue(), named).ifPresent(changesets::add);
+      changeset(session, zone.getKey(), zone.getValue(), named, held).ifPresent(changesets::add);
     }
     session.note("pools and steering policies were not searched; see swarmctl steering export");
     if (changesets.isEmpty()) {
@@ -110,7 +132,11 @@ final class RecordReplaceCommand extends SwarmCommand {
 
   /// Returns the change of one zone, if any, and reports the matches that stay unchanged.
   private Optional<Changeset> changeset(
-      CommandSession session, String zone, List<NotedRRset> matches, Set<String> named)
+      CommandSession session,
+      String zone,
+      List<NotedRRset> matches,
+      Set<String> named,
+      HeldRecords held)
       throws InterruptedException {
     var reader = new ZoneReader(session, zone);
     var info = reader.info();
@@ -122,28 +148,35 @@ final class RecordReplaceCommand extends SwarmCommand {
           isInherited.test(match)
               ? Optional.of("inherited from the base zone")
               : obstacle(info, named);
-      var unchanged =
-          match.getRecordsList().stream()
-              .filter(data -> obstacle.isPresent() || replace(match, data).equals(data))
-              .toList();
+      var replaced = new HashMap<String, String>();
       String line = "not changed in %s (%s): %s %s %s";
-      unchanged.forEach(data ->
-          session.note(
-              line.formatted(
-                  zone,
-                  obstacle.orElse("not the record's address or target"),
-                  match.getOwner(),
-                  match.getType(),
-                  data)));
+      for (var data : match.getRecordsList()) {
+        var next = replace(match, data);
+        var reason =
+            obstacle
+                .or(() ->
+                    Optional.of("not the record's address or target")
+                        .filter(_ -> next.equals(data)))
+                .or(() ->
+                    held.changeOf(zone, match, List.of(data, next))
+                        .map(id -> "timed change " + id));
+        reason.ifPresentOrElse(
+            text ->
+                session.note(line.formatted(zone, text, match.getOwner(), match.getType(), data)),
+            () -> replaced.put(data, next));
+      }
       match
           .getDisabledList()
           .forEach(data ->
               session.note(
                   line.formatted(zone, "disabled", match.getOwner(), match.getType(), data)));
-      if (unchanged.size() < match.getRecordsCount()) {
+      if (!replaced.isEmpty()) {
         for (var rrset : ExistingRRsets.fetch(session, zone, match.getOwner(), match.getType())) {
           var records =
-              rrset.getRecordsList().stream().map(data -> replace(match, data)).distinct().toList();
+              rrset.getRecordsList().stream()
+                  .map(data -> replaced.getOrDefault(data, data))
+                  .distinct()
+                  .toList();
           changeset.addPreconditionsBuilder().setOrigin(zone).setRrsetEquals(rrset);
           operations
               .addOperationsBuilder()

@@ -7,6 +7,7 @@ import io.swarmdns.proto.SearchRequest;
 import io.swarmdns.zone.input.NameInput;
 import io.swarmdns.zone.input.ReverseNames;
 import io.swarmdns.zone.text.AddressText;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -44,6 +45,20 @@ final class RecordSearch {
             request("*" + text + "*", place).stream().map(hit -> narrow(hit, whole.asPredicate())),
             request(ReverseNames.of(address.get()), place).stream())
         .toList();
+  }
+
+  /// Returns the matching records of timed changes, with one hit for each record.
+  List<SearchReply.Hit> findTimed(String typed) throws InterruptedException {
+    var found = new ArrayList<SearchReply.Hit>();
+    for (var hit : find(typed, SearchRequest.Place.TIMED)) {
+      for (var data : hit.getRrset().getRecordsList()) {
+        found.add(
+            hit.toBuilder()
+                .setRrset(hit.getRrset().toBuilder().clearRecords().addRecords(data))
+                .build());
+      }
+    }
+    return found;
   }
 
   void requireComplete() {

@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
           + " records at its reverse name. Other text matches any part of an owner name or of"
           + " record data, ignoring case, and may contain the wildcards * and ?.",
       "",
-      "Comments and disabled records are searched too. They follow on standard error, or in the JSON field annotations.",
+      "Comments, disabled records and the records that timed changes will write are searched too. They follow on standard error, or in the JSON field annotations.",
       "",
       "Examples:",
       "  swarmctl record search 192.0.2.1",
@@ -76,13 +76,14 @@ final class RecordSearchCommand extends SwarmCommand {
           "the search compares text; to find the addresses of a network, use a pattern such as '192.0.2.*'");
     }
     var annotated = annotated(session, hits);
+    var pending = PendingRecord.of(search.findTimed(text));
     var listing = session.listing(COLUMNS, "records", "no matching records");
     for (var hit : hits) {
       for (String data : hit.getRrset().getRecordsList()) {
         listing.add(new Match(hit.getOrigin(), hit.getRrset(), data));
       }
     }
-    AnnotatedRecord.appendTo(listing, session, annotated);
+    AnnotatedRecord.appendTo(listing, session, annotated, List.of(), pending);
     search.requireComplete();
     return ExitCode.DONE;
   }

@@ -92,7 +92,12 @@ final class ZoneEditCommand extends SwarmCommand {
     return result.code();
   }
 
-  private record Result(ExitCode code, boolean keepsText) {}
+  private record Result(ExitCode code, boolean keepsText) {
+    /// Keeps the text unless all of it was committed.
+    static Result of(ExitCode code) {
+      return new Result(code, !code.isCommitted());
+    }
+  }
 
   /// Returns the name of the temporary file. The name ends in `.zone`, so that editors detect the
   /// syntax. Special characters are replaced, so that a zone name cannot be interpreted as a path.
@@ -113,7 +118,11 @@ final class ZoneEditCommand extends SwarmCommand {
         return new Result(ExitCode.DONE, false);
       }
       var text = ZoneFileUpload.of(file);
-      var header = edit.header(zone.id(), text.name()).setExpectedSerial(serial).build();
+      var header =
+          edit.header(zone.id(), text.name())
+              .setExpectedSerial(serial)
+              .setEditedExport(true)
+              .build();
       var plan = ZoneFilePlan.request(session, header, text);
       plan.plan().printRefusal(session, text.name());
       try {
@@ -122,18 +131,19 @@ final class ZoneEditCommand extends SwarmCommand {
         session.terminal().err().println("swarmctl: " + e.getMessage());
         return new Result(e.exitCode(), true);
       }
+      var runner = new EditRunner(session, edit, text.name()).afterPreview(plan.plan().summary());
       if (plan.plan().changesNothing()) {
         edit.reportUnstoredComment(session);
         session.printJson(plan.plan()::fields);
-        return new Result(ExitCode.DONE, false);
+        return Result.of(runner.withUnapplied(ExitCode.DONE));
       }
       if (edit.dryRun()) {
         session.printJson(plan.plan()::fields);
-        return new Result(plan.plan().exitCode(), true);
+        return new Result(runner.withUnapplied(plan.plan().exitCode()), true);
       }
       switch (promptAction(session, plan.plan())) {
         case COMMIT -> {
-          return commit(session, plan);
+          return commit(session, plan, runner);
         }
         case EDIT -> {}
         case QUIT -> {
@@ -188,16 +198,15 @@ final class ZoneEditCommand extends SwarmCommand {
     }
   }
 
-  private Result commit(CommandSession session, ZoneFilePlan plan) throws InterruptedException {
+  private Result commit(CommandSession session, ZoneFilePlan plan, EditRunner report)
+      throws InterruptedException {
     var call = plan.toImport();
-    var report =
-        new EditRunner(session, edit, plan.text().name()).afterPreview(plan.plan().summary());
     SubmissionResult outcome = report.submit(call);
     ExitCode code = report.finish(outcome, call.requestId());
     if (outcome instanceof SubmissionResult.Rejected(Refused refused) && isConflict(refused)) {
       reportConflict(session);
     }
-    return new Result(code, code != ExitCode.DONE && code != ExitCode.NOT_LIVE);
+    return Result.of(report.withUnapplied(code));
   }
 
   private static boolean isConflict(@Nullable Refused refused) {

@@ -113,12 +113,13 @@ final class ZoneExportCommand extends SwarmCommand {
       request.setSerial(serial);
     }
     if (file != null) {
-      ZoneExporter.toFile(session.cluster(), request.build(), file);
+      session.warn(ZoneExporter.toFile(session.cluster(), request.build(), file), "");
       session.done(zone.id() + " written to " + file);
     } else if (session.isJson()) {
       asJson(session, request.build());
     } else {
-      ZoneExporter.write(session.cluster(), request.build(), session.terminal().out());
+      session.warn(
+          ZoneExporter.write(session.cluster(), request.build(), session.terminal().out()), "");
     }
     return ExitCode.DONE;
   }
@@ -136,6 +137,7 @@ final class ZoneExportCommand extends SwarmCommand {
           serial(piece.getText()).ifPresent(again::setSerial);
         }
         piece.getText().lines().forEach(json::value);
+        session.warn(piece.getRemarksList(), "");
       }
       json.endArray();
     }

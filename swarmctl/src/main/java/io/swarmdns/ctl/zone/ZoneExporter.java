@@ -38,7 +38,8 @@ public final class ZoneExporter {
     return remarks;
   }
 
-  static void toFile(ClusterClient cluster, ExportRequest request, Path file)
+  /// Returns the remarks about omitted records.
+  static List<TextProblem> toFile(ClusterClient cluster, ExportRequest request, Path file)
       throws InterruptedException, IOException {
     Path directory = file.toAbsolutePath().getParent();
     if (directory == null || !Files.isDirectory(directory)) {
@@ -46,10 +47,12 @@ public final class ZoneExporter {
     }
     Path partial = Files.createTempFile(directory, ".swarmctl", ".part");
     try {
+      List<TextProblem> remarks;
       try (BufferedWriter out = Files.newBufferedWriter(partial)) {
-        write(cluster, request, out);
+        remarks = write(cluster, request, out);
       }
       Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+      return remarks;
     } finally {
       Files.deleteIfExists(partial);
     }

@@ -202,6 +202,6 @@ final class ZoneImportCommand extends SwarmCommand {
     }
     return refused.isPresent()
         ? runner.finish(new SubmissionResult.Rejected(refused.get()), call.requestId())
-        : runner.run(call);
+        : runner.withUnapplied(runner.run(call));
   }
 }

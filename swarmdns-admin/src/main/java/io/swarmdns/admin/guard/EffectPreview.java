@@ -103,7 +103,8 @@ public final class EffectPreview {
         Changeset.newBuilder().addAllOverride(overrides).build(), Wait.COMMITTED);
   }
 
-  private static GuardedAuthor author(Actor actor, SubmitRequest.Builder request) {
+  /// Like [#author(Actor, List)], for a request that the node has prepared.
+  public static GuardedAuthor author(Actor actor, SubmitRequest.Builder request) {
     // A reader previews the run of an owner.
     request.setByOwner(actor.level() != Level.EDITOR);
     try {

@@ -5,15 +5,12 @@ import io.swarmdns.admin.lookup.RemoteZoneReader;
 import io.swarmdns.admin.lookup.StoredNames;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.OwnAuthority;
-import io.swarmdns.admin.stats.AnswerUsage;
 import io.swarmdns.authority.guard.GuardWarnings;
 import io.swarmdns.authority.settings.Guard;
 import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.GuardServices;
-import io.swarmdns.authority.state.GuardServices.Assessment;
-import io.swarmdns.authority.state.GuardServices.ExaminedNames;
-import io.swarmdns.authority.state.GuardServices.Inquiry;
+import io.swarmdns.authority.state.GuardServices.Review;
 import io.swarmdns.authority.state.PlannedZones;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.proto.GuardEvent;
@@ -65,20 +62,7 @@ public final class NodeGuardServices implements GuardServices {
 
   @Override
   public Review review(PlannedZones plan, Predicate<ZoneId> isReadable) {
-    var stored = new StoredNames(context, lookups, Optional.empty());
-    var assessor = new ChangeAssessor(stored, plan, isReadable);
-    return new Review() {
-      @Override
-      public Assessment assess(Inquiry inquiry) throws InterruptedException {
-        return assessor.assessWithGaps(
-            inquiry, new AnswerUsage(context, inquiry.protection().zone()));
-      }
-
-      @Override
-      public ExaminedNames examinedNames() {
-        return stored.examined();
-      }
-    };
+    return new PlanReview(new StoredNames(context, lookups, Optional.empty()), plan, isReadable);
   }
 
   @Override

@@ -99,6 +99,10 @@ public record ApiEditSubmitter(ApiCall call, boolean reportsWarnings) {
     return call.admin().planTimedChange(request(changeset, timing));
   }
 
+  public Iterator<PlanPiece> plan(EndTimedChangeRequest.Builder end, Changeset.Builder changeset) {
+    return call.admin().planTimedChangeEnd(end.setEdit(request(changeset)).build());
+  }
+
   private TimedEditRequest request(Changeset.Builder changeset, Timing timing) {
     return TimedEditRequest.newBuilder().setEdit(request(changeset)).setTiming(timing).build();
   }

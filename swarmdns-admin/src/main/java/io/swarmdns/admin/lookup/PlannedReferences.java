@@ -6,6 +6,7 @@ import io.swarmdns.authority.settings.ViewSettings;
 import io.swarmdns.authority.state.PlannedZone;
 import io.swarmdns.authority.state.PlannedZone.Side;
 import io.swarmdns.authority.state.PlannedZones;
+import io.swarmdns.authority.timed.TimedNotes;
 import io.swarmdns.proto.NameLookup;
 import io.swarmdns.proto.NameLookupReply;
 import io.swarmdns.proto.NameReference;
@@ -14,10 +15,13 @@ import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.SourceRecord;
+import io.swarmdns.zone.store.UpdatedRRsets;
 import io.swarmdns.zone.text.RecordTypes;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
@@ -29,6 +33,9 @@ public final class PlannedReferences {
   private final StoredNames stored;
   private final PlannedZones plan;
   private final Set<NameReference> removed = new HashSet<>();
+
+  /// The IDs of the timed changes that the request advances or ends, by zone.
+  private final Map<ZoneId, Set<String>> timedChanges = new HashMap<>();
 
   /// The delegations that the request adds.
   private final Set<Place> cuts = new HashSet<>();
@@ -44,8 +51,34 @@ public final class PlannedReferences {
     this.stored = stored;
     this.plan = plan;
     for (var zone : plan.allZones()) {
+      addTimedChanges(zone);
       usageZone(zone).ifPresent(id -> zone.changes().forEach(change -> add(zone, id, change)));
     }
+  }
+
+  /// A plan can consist of several steps. The pending references that its last step leaves alone
+  /// may be missing from the stored zone.
+  private void addTimedChanges(PlannedZone zone) {
+    var ids = TimedNotes.changedIds(zone.edit().orElse(List.of()));
+    timedChanges.put(zone.id(), ids);
+    if (!ids.isEmpty()) {
+      var before = Set.copyOf(pending(zone, Side.BEFORE));
+      pending(zone, Side.AFTER).stream()
+          .filter(it -> ids.contains(it.changeId()) && before.contains(it))
+          .forEach(it -> add(it.message(zone.id()).build()));
+    }
+  }
+
+  private static List<PendingReference> pending(PlannedZone zone, Side side) {
+    return zone.version(side)
+        .map(version -> PendingReference.in(version.notes()))
+        .orElse(List.of());
+  }
+
+  private void add(NameReference reference) {
+    addedByTarget
+        .computeIfAbsent(DomainName.parse(reference.getTarget()), _ -> new ArrayList<>())
+        .add(reference);
   }
 
   /// The use of a new zone's records has so far been counted in the zone that it takes them from.
@@ -68,13 +101,7 @@ public final class PlannedReferences {
     var before = references(zone, usageZone, change, Side.BEFORE);
     var after = references(zone, usageZone, change, Side.AFTER);
     before.stream().filter(each -> !after.contains(each)).map(this::key).forEach(removed::add);
-    for (var reference : after) {
-      if (!before.contains(reference)) {
-        addedByTarget
-            .computeIfAbsent(DomainName.parse(reference.getTarget()), _ -> new ArrayList<>())
-            .add(reference);
-      }
-    }
+    after.stream().filter(each -> !before.contains(each)).forEach(this::add);
   }
 
   private Set<NameReference> references(
@@ -105,7 +132,12 @@ public final class PlannedReferences {
   /// Also matches the copies that overlays inherit. An equal reference may be added elsewhere, for
   /// example in a new child zone.
   public boolean isRemoved(NameReference reference) {
-    var base = ZoneId.of(ZoneId.parse(reference.getZone()).origin()).toString();
+    var zone = ZoneId.parse(reference.getZone());
+    if (!reference.getTimedChange().isEmpty()) {
+      return timedChanges.getOrDefault(zone, Set.of()).contains(reference.getTimedChange())
+          || plan.find(zone).filter(it -> !it.exists(Side.AFTER)).isPresent();
+    }
+    var base = ZoneId.of(zone.origin()).toString();
     return removed.contains(key(reference))
         || (reference.getInherited()
             && removed.contains(key(reference.toBuilder().setZone(base).build())));
@@ -124,9 +156,21 @@ public final class PlannedReferences {
       var zone = ZoneId.parse(request.getOrigin());
       added(request).stream()
           .filter(each -> stored.seesAnswersOf(ZoneId.parse(each.getZone()), zone))
+          .filter(each -> !isEarlier(each, request.getAddedSinceMillis()))
           .forEach(references::add);
     }
     return found.toBuilder().clearReferences().addAllReferences(references).build();
+  }
+
+  private boolean isEarlier(NameReference added, long sinceMillis) {
+    var zone = ZoneId.parse(added.getZone());
+    var rrset =
+        new UpdatedRRsets.Key(
+            DomainName.parse(added.getOwner()), RecordTypes.parse(added.getType()).orElseThrow());
+    return sinceMillis != 0
+        && new EarlierReferences(plan.state(), zone, sinceMillis)
+            .followedBy(plan.find(zone).flatMap(PlannedZone::edit).orElse(List.of()))
+            .isRestoredBy(rrset, DomainName.parse(added.getTarget()));
   }
 
   /// Whether the request occludes the record, or leaves its check to another node.

@@ -34,7 +34,7 @@ final class ReferenceIndex {
   private static final int SCANNED_RECORDS_MAX = 500;
 
   final ZoneStore store;
-  private final GroupContents state;
+  final GroupContents state;
   private final Set<ZoneId> replaced = ConcurrentHashMap.newKeySet();
   private final Set<ZoneId> changed = ConcurrentHashMap.newKeySet();
   private SoftReference<@Nullable Tables> cached = new SoftReference<>(null);

@@ -11,6 +11,7 @@ import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.OverlayRules;
 import io.swarmdns.zone.store.SourceRecord;
+import io.swarmdns.zone.store.UpdatedRRsets;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.RecordTypes;
 import java.util.Collection;
@@ -38,11 +39,13 @@ final class ReferenceSearch {
   private final boolean isForCheck;
 
   private final int ownMax;
+  private final long addedSinceMillis;
   private long rdataBytes;
 
   ReferenceSearch(NameLookup request, NameLookupReply.Builder reply) {
     this.reply = reply;
     isForCheck = request.getForCheck();
+    addedSinceMillis = request.getAddedSinceMillis();
     int wanted = request.getReferencesMax();
     ownMax = wanted > 0 ? Math.min(wanted, TOTAL_MAX) : TOTAL_MAX;
 
@@ -97,12 +100,11 @@ final class ReferenceSearch {
   private void search(ReferenceIndex index, ZoneVersion zone, ZoneId owner) {
     var records = new Dependencies(zone, index.store.hasher());
     var counts = new HashMap<DomainName, Integer>();
+    var earlier = new EarlierReferences(index.state, zone.id(), addedSinceMillis);
     Consumer<RecordTarget> visitor =
         record -> {
           var target = record.target();
-          boolean isWanted =
-              names.contains(target)
-                  || (!trees.isEmpty() && target.upwards().anyMatch(trees::contains));
+          boolean isWanted = isWanted(target) && !earlier.includesServed(record);
           // A check follows the hosts of a pool, instead of its current answer.
           boolean isSkipped =
               isWanted
@@ -111,7 +113,11 @@ final class ReferenceSearch {
                   && SourceRecord.isDerived(zone, record.owner(), record.type());
           if (isWanted && !isSkipped && !records.isOccluded(record.owner())) {
             int count = counts.merge(target, 1, Integer::sum);
-            add(zone, record, count, limit(zone.id(), owner, target));
+            var reference = reference(zone.id(), record).setInherited(isInherited(zone, record));
+            add(
+                isForCheck ? reference.setRdata(record.rdata()) : reference,
+                count,
+                limit(zone.id(), owner, target));
           }
         };
     index
@@ -119,6 +125,29 @@ final class ReferenceSearch {
         .ifPresentOrElse(
             owners -> owners.forEach(name -> records.at(name).forEach(visitor)),
             () -> records.forEach(visitor));
+    if (!isForCheck) { // A check concerns only the served records.
+      searchPending(zone, owner, earlier);
+    }
+  }
+
+  private void searchPending(ZoneVersion zone, ZoneId owner, EarlierReferences earlier) {
+    var counts = new HashMap<DomainName, Integer>();
+    for (var pending : PendingReference.in(zone.notes())) {
+      var record = pending.record();
+      var target = record.target();
+      if (isWanted(target)
+          && !earlier.isRestoredBy(new UpdatedRRsets.Key(record.owner(), record.type()), target)) {
+        add(
+            pending.message(zone.id()),
+            counts.merge(target, 1, Integer::sum),
+            limit(zone.id(), owner, target));
+      }
+    }
+  }
+
+  private boolean isWanted(DomainName target) {
+    return names.contains(target)
+        || (!trees.isEmpty() && target.upwards().anyMatch(trees::contains));
   }
 
   /// A derived record follows its source record.
@@ -140,15 +169,14 @@ final class ReferenceSearch {
         .addAllTargetTypes(record.spfTypes());
   }
 
-  private void add(ZoneVersion zone, RecordTarget record, int count, int limit) {
-    rdataBytes += isForCheck && count <= limit ? record.rdata().size() : 0;
+  private void add(NameReference.Builder reference, int count, int limit) {
+    rdataBytes += count <= limit ? reference.getRdata().size() : 0;
     if (reply.getReferencesCount() >= TOTAL_MAX || rdataBytes > RDATA_BYTES_MAX) {
       reply.setIncomplete(true);
     } else if (count <= limit) {
-      var reference = reference(zone.id(), record).setInherited(isInherited(zone, record));
-      reply.addReferences(isForCheck ? reference.setRdata(record.rdata()) : reference);
+      reply.addReferences(reference);
     } else if (count == limit + 1) {
-      reply.addTruncated(record.target().toString());
+      reply.addTruncated(reference.getTarget());
     }
   }
 }

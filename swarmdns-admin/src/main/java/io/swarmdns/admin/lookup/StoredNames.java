@@ -44,6 +44,10 @@ public final class StoredNames {
     return context;
   }
 
+  public boolean isExpired() {
+    return deadline.filter(Deadline::isExpired).isPresent();
+  }
+
   public ExaminedNames examined() {
     return examined;
   }

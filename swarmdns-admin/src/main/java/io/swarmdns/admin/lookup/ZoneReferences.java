@@ -19,8 +19,9 @@ final class ZoneReferences {
   private final NavigableSet<Pair> byTarget = new TreeSet<>();
   private final NavigableSet<Pair> byOwner = new TreeSet<>();
 
-  /// The pools of these names can change without a new serial.
-  private List<DomainName> steeredNames;
+  /// The names whose references can change without a change of their records, through pools or
+  /// timed changes.
+  private List<DomainName> unsteadyNames;
 
   private int serial;
 
@@ -34,12 +35,17 @@ final class ZoneReferences {
 
   ZoneReferences(ZoneVersion zone, Dependencies records) {
     records.forEach(this::add);
-    steeredNames = steeredNames(zone);
+    var pending = PendingReference.in(zone.notes());
+    pending.forEach(it -> add(it.record()));
+    unsteadyNames = unsteadyNames(zone, pending);
     serial = zone.serial();
   }
 
-  private static List<DomainName> steeredNames(ZoneVersion zone) {
-    return SourceRecord.in(zone).stream().map(SourceRecord::owner).toList();
+  private static List<DomainName> unsteadyNames(ZoneVersion zone, List<PendingReference> pending) {
+    return Stream.concat(
+            SourceRecord.in(zone).stream().map(SourceRecord::owner),
+            pending.stream().map(it -> it.record().owner()))
+        .toList();
   }
 
   int serial() {
@@ -54,9 +60,10 @@ final class ZoneReferences {
   /// Reads the changed names again, and returns their former and their new targets.
   Set<DomainName> update(ZoneVersion zone, Dependencies records, Collection<DomainName> changed) {
     var owners = new HashSet<>(changed);
-    owners.addAll(steeredNames);
-    steeredNames = steeredNames(zone);
-    owners.addAll(steeredNames);
+    var pending = PendingReference.in(zone.notes());
+    owners.addAll(unsteadyNames);
+    unsteadyNames = unsteadyNames(zone, pending);
+    owners.addAll(unsteadyNames);
     serial = zone.serial();
     var targets = new HashSet<DomainName>();
     for (var owner : owners) {
@@ -69,6 +76,10 @@ final class ZoneReferences {
         add(record);
         targets.add(record.target());
       }
+    }
+    for (var reference : pending) {
+      add(reference.record());
+      targets.add(reference.record().target());
     }
     return targets;
   }

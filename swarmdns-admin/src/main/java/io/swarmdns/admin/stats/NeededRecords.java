@@ -1,6 +1,7 @@
 package io.swarmdns.admin.stats;
 
 import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.authority.guard.EffectText;
 import io.swarmdns.authority.guard.ZoneNeighbours;
 import io.swarmdns.proto.NameReference;
 import io.swarmdns.proto.RRsetKey;
@@ -132,12 +133,13 @@ public final class NeededRecords {
     return false;
   }
 
-  /// A reference that is not examined counts as in use.
+  /// A reference that is not examined, or that a timed change will write, counts as in use.
   private Set<NameReference> inUse(List<NameReference> all, int depth) throws InterruptedException {
     var inUse = new HashSet<>(all);
     var byZone =
         all.stream()
-            .filter(reference -> !references.isOneOfMany(reference))
+            .filter(reference ->
+                !references.isOneOfMany(reference) && reference.getTimedChange().isEmpty())
             .collect(Collectors.groupingBy(NameReference::getZone));
     for (var ofZone : byZone.entrySet()) {
       if (++steps > STEPS_MAX) {
@@ -177,10 +179,7 @@ public final class NeededRecords {
     var zone = ZoneId.parse(user.getZone());
     var text =
         isReadable.test(zone)
-            ? user.getOwner()
-                + " "
-                + user.getType()
-                + (zone.isInDefaultView() ? "" : " in zone " + zone)
+            ? EffectText.of(user) + (zone.isInDefaultView() ? "" : " in zone " + zone)
             : "another record";
     return references.isOneOfMany(user) ? text + " and many others" : text;
   }

@@ -24,8 +24,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Creates, confirms and cancels timed changes. This node computes each edit from its own copy of
-/// the zone, and the leader commits it only if the affected RRsets are still unchanged. Blocks.
+/// Creates, confirms, cancels and extends timed changes. This node computes each edit from its own
+/// copy of the zone, and the leader commits it only if the affected RRsets are still unchanged.
+/// Blocks.
 public record TimedChangeHandler(AdminContext context, GroupHandlerRegistry groups) {
   /// In each attempt, at least one of the requests that compete for an RRset succeeds.
   private static final int ATTEMPTS_MAX = 10;
@@ -79,10 +80,27 @@ public record TimedChangeHandler(AdminContext context, GroupHandlerRegistry grou
     run(
         request.getEdit(),
         responses,
-        on ->
-            new Edit(
-                new TimedChangeEnd(context, on.group(), zone, request).request(actor), List.of()),
+        on -> new TimedChangeEnd(context, on, zone, request).edit(actor),
         _ -> {});
+  }
+
+  public void planEnd(
+      Actor actor, EndTimedChangeRequest request, ResponseStream<PlanPiece> responses)
+      throws InterruptedException {
+    requireLevel();
+    var handlers = groups.current();
+    try {
+      var edit =
+          new TimedChangeEnd(context, handlers, actor.requireZone(request.getOrigin()), request)
+              .edit(actor);
+      var plan = handlers.plans().planPrepared(actor, edit.request());
+      for (var remark : edit.remarks()) {
+        plan.zones().forEach(zone -> zone.summary().setTimedChange(remark.getTimedChange()));
+      }
+      plan.send(responses);
+    } catch (TimedChangeRefused e) {
+      responses.complete(PlanPiece.newBuilder().setRefused(e.refused()).build());
+    }
   }
 
   private void requireLevel() {

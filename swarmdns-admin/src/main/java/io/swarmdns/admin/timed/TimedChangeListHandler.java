@@ -1,7 +1,9 @@
 package io.swarmdns.admin.timed;
 
+import io.grpc.Deadline;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.swarmdns.admin.lookup.StoredNames;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
@@ -14,15 +16,21 @@ import io.swarmdns.peer.channel.ResponseStream;
 import io.swarmdns.proto.ListTimedChangesRequest;
 import io.swarmdns.proto.TimedChangeInfo;
 import io.swarmdns.proto.TimedChangeList;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /// Lists the timed changes of one zone or of all placement groups. A forwarded call lists only one
 /// group. Blocks.
 public record TimedChangeListHandler(AdminContext context, GroupHandlerRegistry groups) {
   private static final int CHUNK_BYTES = 256 << 10;
+
+  /// After this time, the steps of a placement group are previewed without the other nodes.
+  private static final Duration FORECAST_TIMEOUT = Duration.ofSeconds(2);
 
   public void list(
       Actor actor, ListTimedChangesRequest request, ResponseStream<TimedChangeList> responses)
@@ -70,7 +78,8 @@ public record TimedChangeListHandler(AdminContext context, GroupHandlerRegistry 
         .toList();
   }
 
-  private List<TimedChangeInfo> inGroup(Actor actor, int number, ListTimedChangesRequest request) {
+  private List<TimedChangeInfo> inGroup(Actor actor, int number, ListTimedChangesRequest request)
+      throws InterruptedException {
     if (context.clusterSettings().featureLevel() < FeatureLevel.TIMED_CHANGES) {
       return List.of(); // The holders may not know this call.
     }
@@ -82,9 +91,13 @@ public record TimedChangeListHandler(AdminContext context, GroupHandlerRegistry 
   }
 
   private List<TimedChangeInfo> inHeldGroup(
-      Actor actor, GroupContext group, ListTimedChangesRequest request) {
+      Actor actor, GroupContext group, ListTimedChangesRequest request)
+      throws InterruptedException {
+    var lookup = new TimedChangeLookup(context);
+    var deadline = Deadline.after(FORECAST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    var stored = new StoredNames(context, groups.lookups(), Optional.of(deadline));
     if (!request.getOrigin().isEmpty()) {
-      return new TimedChangeLookup(context).inZone(group, Arguments.zone(request.getOrigin()));
+      return lookup.withForecast(group, Arguments.zone(request.getOrigin()), stored);
     }
     var isReadable = actor.scope().readable(context.clusterSettings(), actor.apiKey());
     var changes = new ArrayList<TimedChangeInfo>();
@@ -95,7 +108,7 @@ public record TimedChangeListHandler(AdminContext context, GroupHandlerRegistry 
           && !version.notes().isEmpty()
           && isReadable.test(zone.id())
           && context.locator().groupOf(zone.id()).orElse(-1) == group.number()) {
-        changes.addAll(new TimedChangeLookup(context).inZone(group, zone.id()));
+        changes.addAll(lookup.withForecast(group, zone.id(), stored));
       }
     }
     return changes;

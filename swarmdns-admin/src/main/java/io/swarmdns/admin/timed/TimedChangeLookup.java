@@ -1,17 +1,27 @@
 package io.swarmdns.admin.timed;
 
+import io.swarmdns.admin.guard.PlanReview;
+import io.swarmdns.admin.lookup.StoredNames;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.state.PlannedZones;
 import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.timed.TimedChange;
 import io.swarmdns.authority.timed.TimedChangeReport;
 import io.swarmdns.authority.timed.TimedNotes;
-import io.swarmdns.authority.timed.TimedObstacles;
+import io.swarmdns.authority.timed.TimedSteps;
+import io.swarmdns.authority.timed.forecast.RelatedChanges;
+import io.swarmdns.authority.timed.forecast.StepForecast;
+import io.swarmdns.authority.timed.forecast.StepJudge;
 import io.swarmdns.proto.ListTimedChangesRequest;
 import io.swarmdns.proto.TimedChangeInfo;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.ZoneVersion;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /// Reads timed changes from this node or from another holder. Blocks.
 public record TimedChangeLookup(AdminContext context) {
@@ -54,21 +64,45 @@ public record TimedChangeLookup(AdminContext context) {
             });
   }
 
+  /// Returns the timed changes of a zone, without a preview of their steps.
   List<TimedChangeInfo> inZone(GroupContext group, ZoneId id) {
-    var changes = new ArrayList<TimedChangeInfo>();
     try (var zone = group.store().lease(id).orElse(null)) {
-      if (zone != null) {
-        var obstacles =
-            new TimedObstacles(context.clusterSettings(), zone.get(), group.store().hasher());
-        for (var change : TimedNotes.changes(zone.get().notes())) {
-          var info = new TimedChangeReport(id, change).info();
-          if (!change.isStopped()) {
-            obstacles.expected(change).ifPresent(info::setProblem);
-          }
-          changes.add(info.build());
-        }
-      }
+      return zone == null
+          ? List.of()
+          : describe(zone.get(), TimedNotes.changes(zone.get().notes()), Map.of());
     }
-    return changes;
+  }
+
+  /// Like [#inZone], with the reasons why changes will stop.
+  List<TimedChangeInfo> withForecast(GroupContext group, ZoneId id, StoredNames stored)
+      throws InterruptedException {
+    try (var zone = group.store().lease(id).orElse(null);
+        var request = new PlannedZones(group.state())) {
+      if (zone == null) {
+        return List.of();
+      }
+      var changes = TimedNotes.changes(zone.get().notes());
+      var judge =
+          new StepJudge(
+              group.state(),
+              plan -> new PlanReview(stored, plan, id::equals),
+              context.clock().millis());
+      var obstacles =
+          new StepForecast(judge, request, zone.get())
+              .obstacles(new RelatedChanges(id.origin(), changes), changes);
+      return describe(zone.get(), changes, obstacles);
+    }
+  }
+
+  private List<TimedChangeInfo> describe(
+      ZoneVersion zone, List<TimedChange> changes, Map<String, String> obstacles) {
+    var steps = new TimedSteps(zone, context.state().hasher());
+    var all = new ArrayList<TimedChangeInfo>();
+    for (var change : changes) {
+      var info = new TimedChangeReport(zone.id(), steps.withPresentTtls(change)).info();
+      Optional.ofNullable(obstacles.get(change.id())).ifPresent(info::setProblem);
+      all.add(info.build());
+    }
+    return all;
   }
 }

@@ -1,11 +1,15 @@
 package io.swarmdns.admin.timed;
 
+import io.swarmdns.admin.lookup.StoredNames;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Diagnostics;
 import io.swarmdns.admin.zone.GroupHandlers;
 import io.swarmdns.admin.zone.edit.ChangeWarnings;
 import io.swarmdns.admin.zone.edit.EditPlan;
+import io.swarmdns.admin.zone.edit.StepWarnings;
+import io.swarmdns.authority.state.PlannedZone;
+import io.swarmdns.authority.state.PlannedZones;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.timed.NewTimedChange;
 import io.swarmdns.authority.timed.TimedChange;
@@ -27,11 +31,15 @@ import io.swarmdns.proto.TimedEditRequest;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.RRsetChange;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
 /// One attempt to turn a changeset into a timed change. The changeset is previewed like any other,
 /// so it passes the same checks, and the timed change stores the previewed result.
 final class TimedEdit {
+  private final AdminContext context;
+  private final GroupHandlers handlers;
   private final GroupContext group;
   private final Actor actor;
   private final TimedEditRequest request;
@@ -47,6 +55,8 @@ final class TimedEdit {
 
   TimedEdit(AdminContext context, GroupHandlers handlers, Actor actor, TimedEditRequest request)
       throws TimedChangeRefused, InterruptedException {
+    this.context = context;
+    this.handlers = handlers;
     this.actor = actor;
     this.request = request;
     group = handlers.group();
@@ -62,7 +72,7 @@ final class TimedEdit {
             .plan(
                 actor,
                 request.getEdit(),
-                ChangeWarnings.Input.RECORDS,
+                ChangeWarnings.Input.TIMED_RECORDS,
                 (before, after, all) ->
                     rrsets.addAll(
                         new TimedRRsets(before, after, operations.replacedRRsets())
@@ -104,12 +114,24 @@ final class TimedEdit {
 
   void sendPlan(ResponseStream<PlanPiece> responses) throws InterruptedException {
     var info = new TimedChangeReport(zone, change).info().clearId();
-    summary().setTimedChange(info).addAllWarnings(warnings);
+    summary().setTimedChange(info).addAllWarnings(warnings).addAllWarnings(doomedSteps());
     if (summary().hasEffects()) {
       long cachedMillis = change.header().getCachedUntilMillis() - change.header().getStartMillis();
       summary().getEffectsBuilder().setCachedSeconds((int) Math.ceilDiv(cachedMillis, 1_000));
     }
     plan.send(responses);
+  }
+
+  /// Returns the warnings that follow the commit of [#creation].
+  private Collection<TextProblem> doomedSteps() throws InterruptedException {
+    try (var creation = new PlannedZones(group.state())) {
+      creation.addEdit(zone, PlannedZone.Kind.CHANGED, changes);
+      var stored = new StoredNames(context, handlers.edits().lookups(), Optional.empty());
+      var isReadable = actor.scope().readable(context.clusterSettings(), actor.apiKey());
+      return new StepWarnings(stored, creation, isReadable)
+          .ofDoomedSteps(creation.find(zone).orElseThrow())
+          .values();
+    }
   }
 
   /// Returns the edit that stores the change.

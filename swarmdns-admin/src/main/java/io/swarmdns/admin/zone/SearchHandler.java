@@ -7,11 +7,16 @@ import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
 import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.admin.zone.export.AnnotatedRRsets;
 import io.swarmdns.authority.edit.ZoneScope;
+import io.swarmdns.authority.timed.TimedRecords;
 import io.swarmdns.proto.NotedRRset;
 import io.swarmdns.proto.SearchReply;
 import io.swarmdns.proto.SearchRequest;
 import io.swarmdns.proto.SearchRequest.Place;
+import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.text.RdataText;
+import io.swarmdns.zone.text.RecordTypes;
 import java.util.Locale;
 import java.util.function.Predicate;
 
@@ -74,11 +79,40 @@ public final class SearchHandler {
       var id = zones.next();
       try (var zone =
           isSearched.test(id) ? handlers.group().store().lease(id).orElse(null) : null) {
-        // Comments are notes, which most zones do not have.
-        if (zone != null
-            && (request.getPlace() != Place.COMMENT || !zone.get().notes().byOwner().isEmpty())) {
+        if (zone != null && request.getPlace() == Place.TIMED) {
+          searchTimed(zone.get(), handlers.group().store().hasher());
+        } else if (zone != null && mayMatch(zone.get())) {
           search(id.toString(), new AnnotatedRRsets(zone.get(), handlers.group().state()));
         }
+      }
+    }
+  }
+
+  /// Comments are notes, which most zones do not have.
+  private boolean mayMatch(ZoneVersion zone) {
+    return request.getPlace() != Place.COMMENT || !zone.notes().byOwner().isEmpty();
+  }
+
+  private void searchTimed(ZoneVersion zone, NameHash hasher) {
+    for (var records : TimedRecords.in(zone, hasher)) {
+      var part =
+          NotedRRset.newBuilder()
+              .setOwner(records.owner().toString())
+              .setType(RecordTypes.name(records.type()))
+              .setTtlSeconds(records.data().ttlSeconds());
+      boolean byName = matches(part.getOwner());
+      records.data().records().stream()
+          .map(rdata -> RdataText.of(records.type(), rdata))
+          .filter(text -> byName || matchesData(part.getType(), text))
+          .forEach(part::addRecords);
+      if (part.getRecordsCount() > 0) {
+        add(
+            SearchReply.Hit.newBuilder()
+                .setOrigin(zone.id().toString())
+                .setRrset(part)
+                .setTimedChange(records.changeId())
+                .setDueMillis(records.dueMillis())
+                .build());
       }
     }
   }

@@ -8,11 +8,15 @@ import io.swarmdns.authority.state.GuardServices;
 import io.swarmdns.authority.state.GuardServices.Assessment;
 import io.swarmdns.authority.state.GuardServices.ExaminedNames;
 import io.swarmdns.authority.state.GuardServices.Inquiry;
+import io.swarmdns.authority.state.GuardServices.Review;
 import io.swarmdns.authority.state.PlannedZones;
 import io.swarmdns.proto.GuardEvent;
+import io.swarmdns.proto.NameReference;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -71,6 +75,12 @@ class ConcurrentGuardsTest {
         @Override
         public Assessment assess(Inquiry inquiry) throws InterruptedException {
           return review.assess(inquiry);
+        }
+
+        @Override
+        public List<NameReference> lostTargets(
+            ZoneId zone, List<RRsetChange> changes, long sinceMillis) {
+          return review.lostTargets(zone, changes, sinceMillis);
         }
 
         @Override

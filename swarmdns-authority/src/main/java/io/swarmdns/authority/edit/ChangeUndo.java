@@ -91,9 +91,22 @@ record ChangeUndo(GroupContents state, ZoneId zone) {
         }
       }
     }
+    requireNoRevival(inverse.values(), steps.subList(0, steps.indexOf(reverted.getFirst())));
     int next = SerialArithmetic.next(newest().getAfter().getSerial());
     inverse.replaceAll((key, each) -> key.type() == RrType.SOA ? Soa.withSerial(each, next) : each);
     return new Reversal(inverse.values(), marks);
+  }
+
+  private void requireNoRevival(Collection<RRsetChange> inverse, List<HistoryRecord> later)
+      throws ChangesetRefused {
+    var ended = new TimedHistory(this::data).revivedBy(inverse, later);
+    if (ended.isPresent()) {
+      throw new ChangesetRefused(
+          Refused.Kind.PRECONDITION,
+          zone,
+          "the undo would restore the temporary records of %s, although timed change %s has ended: set the RRset with swarmctl record set instead"
+              .formatted(ended.get().rrsets().getFirst(), ended.get().id()));
+    }
   }
 
   /// The newest change of an RRset that is to be kept.

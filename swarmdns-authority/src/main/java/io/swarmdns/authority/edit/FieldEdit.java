@@ -137,6 +137,7 @@ public final class FieldEdit {
   private boolean keepsTtl(DomainName owner, int type) {
     return RrType.isPseudo(type)
         || DynamicMarks.has(zone, owner, type)
+        || zone.notes().at(owner).containsKey(NoteKind.TIMED.on(type))
         || OverlayRules.isInherited(zone, owner, type);
   }
 

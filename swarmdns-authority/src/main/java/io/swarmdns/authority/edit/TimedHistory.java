@@ -7,6 +7,7 @@ import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.UpdatedRRsets;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -72,6 +73,28 @@ record TimedHistory(Function<HistoryRecord, List<RRsetChange>> data) {
         .toList();
   }
 
+  /// Returns a temporary change that has ended in one of the later steps, and whose records an undo
+  /// would publish again.
+  Optional<TimedChange> revivedBy(Collection<RRsetChange> inverse, List<HistoryRecord> later) {
+    var writes = new HashMap<UpdatedRRsets.Key, RRsetChange>();
+    inverse.forEach(it -> writes.put(new UpdatedRRsets.Key(it.owner(), it.type()), it));
+    for (var step : later) {
+      var id = changeOf(step).filter(it -> parts(step, it, RRsetChange::after).isEmpty());
+      for (var part : id.map(it -> parts(step, it, RRsetChange::before)).orElse(List.of())) {
+        var rrset = part.rrsets().getFirst();
+        var write = writes.get(rrset.key());
+        if (part.isTemporary()
+            && part.isStarted()
+            && write != null
+            && rrset.overlap(rrset.added(), write.after())
+            && !rrset.overlap(rrset.added(), write.before())) {
+          return Optional.of(part);
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
   /// Whether the cluster has made a step of a timed change at its due time, rather than on request.
   boolean isScheduledStep(HistoryRecord step) {
     var id = changeOf(step);
@@ -88,18 +111,15 @@ record TimedHistory(Function<HistoryRecord, List<RRsetChange>> data) {
         .noneMatch(it -> NoteKind.TIMED.has(it.getType()))) {
       return Optional.empty();
     }
-    var ids = new HashSet<String>();
+    var changes = data.apply(step);
+    var ids = TimedNotes.changedIds(changes);
     var timed = new HashSet<UpdatedRRsets.Key>();
     var changed = new HashSet<UpdatedRRsets.Key>();
-    for (var change : data.apply(step)) {
+    for (var change : changes) {
       var key = new UpdatedRRsets.Key(change.owner(), NoteKind.recordType(change.type()));
       changed.add(key);
       if (NoteKind.TIMED.has(change.type())) {
         timed.add(key);
-        var before = TimedNotes.parts(change.owner(), change.type(), change.before());
-        var after = TimedNotes.parts(change.owner(), change.type(), change.after());
-        before.stream().filter(part -> !after.contains(part)).forEach(part -> ids.add(part.id()));
-        after.stream().filter(part -> !before.contains(part)).forEach(part -> ids.add(part.id()));
       }
     }
     return ids.size() == 1 && timed.equals(changed) ? ids.stream().findFirst() : Optional.empty();

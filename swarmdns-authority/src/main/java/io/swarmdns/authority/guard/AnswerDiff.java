@@ -6,7 +6,6 @@ import io.swarmdns.authority.state.ZoneTargetLookup.Match;
 import io.swarmdns.proto.AnswerEffect;
 import io.swarmdns.proto.AnswerEffect.Outcome;
 import io.swarmdns.proto.RRsetKey;
-import io.swarmdns.zone.check.StoredZoneChecks;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.steer.HealthCheck.Reach;
@@ -22,7 +21,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +30,6 @@ import org.jspecify.annotations.Nullable;
 final class AnswerDiff {
   /// Bounds the memory and the lookups of usage.
   static final int LOSSES_MAX = 100_000;
-
-  private static final Pattern DIGEST = Pattern.compile("[\\w-]{43}");
 
   private final ZoneAnswers before;
   private final Optional<ZoneAnswers> after;
@@ -54,17 +50,6 @@ final class AnswerDiff {
     this.after = after;
     this.isInOtherZone = isInOtherZone;
     this.othersMax = othersMax;
-  }
-
-  /// Also matches the names of dns-account-01, which have a further label in front.
-  static boolean isAcmeChallenge(DomainName name) {
-    return ("." + name).contains("._acme-challenge.");
-  }
-
-  /// Whether all records of a TXT RRset have the form of a DNS-01 digest (RFC 8555 §8.4).
-  static boolean hasOnlyDigests(List<byte[]> texts) {
-    return !texts.isEmpty()
-        && texts.stream().map(StoredZoneChecks::text).allMatch(DIGEST.asMatchPredicate());
   }
 
   /// Whether a change leaves an answer at its own name, and affects no name below it.
@@ -132,13 +117,15 @@ final class AnswerDiff {
   /// The usage of a wildcard does not show which names are queried, so a name that leaves a
   /// wildcard causes only a warning.
   private static boolean isExempt(AnswerEffect.Builder effect, DomainName name, int type) {
-    return (type == RrType.TXT && isAcmeChallenge(name))
+    return (type == RrType.TXT && AcmeRecords.isChallengeName(name))
         || type == RrType.DS
         || !effect.getWildcard().isEmpty();
   }
 
   private Optional<AnswerEffect.Builder> effect(DomainName name, int type) {
-    if (type == RrType.CNAME && isAcmeChallenge(name) && before.rrsets(name).containsKey(type)) {
+    if (type == RrType.CNAME
+        && AcmeRecords.isChallengeName(name)
+        && before.rrsets(name).containsKey(type)) {
       return challengeAliasEffect(name);
     }
     var old = before.answer(name, type);

@@ -3,7 +3,6 @@ package io.swarmdns.authority.guard;
 import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.RecentDeletions;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.store.AliasFamilies;
@@ -66,7 +65,7 @@ final class DeletionCounter {
     if (old == null
         || next != null
         || !check.protection().isEnabled()
-        || (isText && isChallenge(change.owner(), old.records()))
+        || (isText && AcmeRecords.areChallenges(change.owner(), old.records()))
         || isReplaced(change, after)
         || recent().wasAdded(change.owner(), change.type())) {
       return;
@@ -79,10 +78,6 @@ final class DeletionCounter {
     if (isText) {
       deletedTexts.merge(fingerprint(old.records()), 1, Integer::sum);
     }
-  }
-
-  static boolean isChallenge(DomainName owner, List<byte[]> texts) {
-    return AnswerDiff.isAcmeChallenge(owner) || AnswerDiff.hasOnlyDigests(texts);
   }
 
   /// Identifies the data of a TXT RRset, which a controller moves to another name when the type of

@@ -1,9 +1,11 @@
 package io.swarmdns.authority.guard;
 
 import io.swarmdns.proto.AnswerEffect;
+import io.swarmdns.proto.NameReference;
 import io.swarmdns.proto.RRsetUsage;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.stream.Collectors;
 
@@ -41,7 +43,7 @@ public final class EffectText {
     if (effect.getReferencesCount() > 0) {
       text.append(
           effect.getReferencesList().stream()
-              .map(each -> each.getOwner() + " " + each.getType())
+              .map(EffectText::of)
               .distinct()
               .collect(
                   Collectors.joining(
@@ -50,6 +52,18 @@ public final class EffectText {
                       effect.getReferencesCount() == 1 ? " points to it" : " point to it")));
     }
     return text.toString();
+  }
+
+  /// Names a referring record, with its time if a timed change will write it.
+  public static String of(NameReference reference) {
+    var text = reference.getOwner() + " " + reference.getType();
+    return reference.getTimedChange().isEmpty()
+        ? text
+        : "%s (from %s on, by timed change %s)"
+            .formatted(
+                text,
+                Instant.ofEpochMilli(reference.getDueMillis()).truncatedTo(ChronoUnit.SECONDS),
+                reference.getTimedChange());
   }
 
   private static String outcome(AnswerEffect.Outcome outcome) {

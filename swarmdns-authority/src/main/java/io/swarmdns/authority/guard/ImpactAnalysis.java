@@ -240,7 +240,7 @@ public final class ImpactAnalysis {
   private void addErrors(RRsetChange change) {
     var owner = change.owner();
     suspects.add(change, before);
-    if (!AnswerDiff.isAcmeChallenge(owner)) {
+    if (!AcmeRecords.isChallengeName(owner)) {
       owner.upwards().takeWhile(name -> !before.names.exists(name)).forEach(this::addHiddenHost);
     }
     // The answers of this cluster stay the same, because they come from the child zone.
@@ -358,11 +358,11 @@ public final class ImpactAnalysis {
             CHALLENGE_AGE_MAX,
             rrset ->
                 rrset.getType().equals("TXT")
-                    && !AnswerDiff.isAcmeChallenge(DomainName.parse(rrset.getOwner())));
+                    && !AcmeRecords.isChallengeName(DomainName.parse(rrset.getOwner())));
     for (var rrset : youngTexts) {
       var texts = before.names.records(DomainName.parse(rrset.getOwner()), RrType.TXT);
       // The CNAME record of a delegated challenge can be outside the cluster.
-      if (AnswerDiff.hasOnlyDigests(texts)) {
+      if (AcmeRecords.hasOnlyDigests(texts)) {
         answers.losses.computeIfPresent(
             rrset, (_, loss) -> loss.toBuilder().setExempt(true).build());
       }

@@ -121,7 +121,7 @@ final class RecentChanges {
 
   private static boolean isChallenge(Key key, RRsetData data) {
     return key.type() == RrType.TXT
-        && DeletionCounter.isChallenge(ZoneMessages.name(key.owner()), records(data));
+        && AcmeRecords.areChallenges(ZoneMessages.name(key.owner()), records(data));
   }
 
   private static List<byte[]> records(RRsetData data) {

@@ -111,7 +111,7 @@ public record RecordTarget(DomainName owner, int type, DomainName target, ByteSt
 
   /// The target of a delegated ACME challenge exists only during a challenge.
   public boolean isAcmeChallenge() {
-    return AnswerDiff.isAcmeChallenge(owner);
+    return AcmeRecords.isChallengeName(owner);
   }
 
   /// Mail providers publish the key of a spare DKIM selector only when they use it, and a classless

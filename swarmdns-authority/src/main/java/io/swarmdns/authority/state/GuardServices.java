@@ -4,6 +4,7 @@ import io.swarmdns.authority.settings.Guard;
 import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.proto.AnswerEffect;
 import io.swarmdns.proto.GuardEvent;
+import io.swarmdns.proto.NameReference;
 import io.swarmdns.proto.RRsetKey;
 import io.swarmdns.proto.RRsetUsage;
 import io.swarmdns.zone.name.DomainName;
@@ -72,6 +73,12 @@ public interface GuardServices {
   interface Review {
     /// Uses the nodes that reply quickly. Blocks.
     Assessment assess(Inquiry inquiry) throws InterruptedException;
+
+    /// Returns the references that deleted RRsets leave without an answer, including those that
+    /// timed changes will write. Blocks.
+    ///
+    /// @param sinceMillis the references that already existed before this time are omitted
+    List<NameReference> lostTargets(ZoneId zone, List<RRsetChange> changes, long sinceMillis);
 
     ExaminedNames examinedNames();
   }

@@ -5,15 +5,18 @@ import io.swarmdns.authority.state.PlannedZone.Side;
 import io.swarmdns.authority.state.PlannedZone.Versions;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.OverlayBuilder;
 import io.swarmdns.zone.store.Proposal;
 import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.UpdatedRRsets;
 import io.swarmdns.zone.store.ZoneBranch;
 import io.swarmdns.zone.store.ZoneResult;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -155,6 +158,44 @@ public final class PlannedZones implements AutoCloseable {
     add(after.id(), kind, Optional.of(changes), () -> new Versions(branch(after, inverse), after));
   }
 
+  /// Returns the plan of a further edit, whose old versions are the results of this plan. Its
+  /// changes include those of this plan, because the stored zones may lack them. Close it before
+  /// this plan.
+  ///
+  /// @param current the zone after this plan; must outlive the result
+  /// @param changes without derived data
+  public PlannedZones then(ZoneVersion current, List<RRsetChange> changes) {
+    var next = new PlannedZones(state);
+    next.foreign.addAll(foreign);
+    for (var zone : all.values()) {
+      var edit = zone.edit().or(() -> Optional.of(zone.changes()));
+      var kind = zone.kind() == Kind.CREATED ? Kind.CHANGED : zone.kind();
+      Supplier<Versions> unchanged =
+          () ->
+              zone.version(Side.AFTER).map(it -> new Versions(it, it)).orElse(Versions.UNAVAILABLE);
+      next.all.put(zone.id(), new PlannedZone(zone.id(), kind, edit, unchanged, state.hasher()));
+    }
+    var edit =
+        new ArrayList<>(next.find(current.id()).flatMap(PlannedZone::edit).orElse(List.of()));
+    var results = new HashMap<UpdatedRRsets.Key, RRsetChange>();
+    changes.forEach(
+        change -> results.put(new UpdatedRRsets.Key(change.owner(), change.type()), change));
+    edit.replaceAll(earlier -> {
+      var later =
+          results.getOrDefault(new UpdatedRRsets.Key(earlier.owner(), earlier.type()), earlier);
+      return NoteKind.TIMED.has(earlier.type())
+          ? earlier
+          : new RRsetChange(earlier.owner(), earlier.type(), earlier.before(), later.after());
+    });
+    edit.addAll(changes);
+    next.add(
+        current.id(),
+        Kind.CHANGED,
+        Optional.of(edit),
+        () -> next.edited(Optional.of(current), changes));
+    return next;
+  }
+
   /// Lets the overlays follow their planned base zones, as a proposal would. Reads the whole zones.
   public void addInheritance() {
     for (var base : zones()) {
@@ -235,6 +276,11 @@ public final class PlannedZones implements AutoCloseable {
   private ZoneVersion own(ZoneVersion version) {
     held.add(version);
     return version;
+  }
+
+  /// Returns the placement group that holds the zones that this node judges.
+  public GroupContents state() {
+    return state;
   }
 
   /// Returns the zones that this node judges.

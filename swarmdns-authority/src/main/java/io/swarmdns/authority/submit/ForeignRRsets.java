@@ -23,12 +23,17 @@ import io.swarmdns.zone.store.UpdatedRRsets;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.RecordTypes;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// The RRsets of other writers, which an import leaves unchanged: the dynamic ones, those that
 /// match an ignore pattern, and those of timed changes. Serves one attempt of an import.
 final class ForeignRRsets {
+  private static final String HAS_TIMED_CHANGE =
+      "this name has a timed change, which you can confirm or cancel";
+
   private final ImportHeader header;
   private final NameHash hasher;
   private final IgnorePatterns patterns;
@@ -95,15 +100,11 @@ final class ForeignRRsets {
   }
 
   private ZoneVersion withTimed(ZoneVersion text, ZoneVersion current) {
-    var decision =
-        new TimedImport(
-            text,
-            current,
-            (owner, type) -> patterns.covers(owner, type) || DynamicMarks.has(current, owner, type),
-            hasher);
+    var form = header.getEditedExport() ? TimedImport.Text.EDITED_EXPORT : TimedImport.Text.FILE;
+    var decision = new TimedImport(text, form, current, patterns::covers, hasher);
     timed = Optional.of(decision);
     var changes = decision.changes();
-    changes.forEach(it -> TextBesideUpdates.keepFixedFamily(text, current, it.owner(), it.type()));
+
     return changes.isEmpty() ? text : SavedZone.edited(text, changes, hasher);
   }
 
@@ -165,10 +166,11 @@ final class ForeignRRsets {
             "dynamic updates have written to this name, and only swarmctl apply --overwrite-dynamic replaces their records")
         .or(() -> conflict(merged, ignored, "this name has ignored records"))
         .or(() ->
-            conflict(
-                merged,
-                timed.map(TimedImport::changes).orElse(List.of()),
-                "this name has a timed change, which you can confirm or cancel"));
+            timed
+                .flatMap(TimedImport::conflict)
+                .map(error -> refusal(merged, error, HAS_TIMED_CHANGE)))
+        .or(() ->
+            conflict(merged, timed.map(TimedImport::changes).orElse(List.of()), HAS_TIMED_CHANGE));
   }
 
   private Optional<Refused> conflict(ZoneVersion merged, List<RRsetChange> added, String cause) {
@@ -178,12 +180,19 @@ final class ForeignRRsets {
         : new ZoneChecks(hasher)
             .errorsAt(merged, names).stream()
                 .findFirst()
-                .map(error ->
-                    Refusals.of(
-                        Refused.Kind.INVALID,
-                        merged.id(),
-                        error,
-                        cause + "; see swarmctl record list"));
+                .map(error -> refusal(merged, error, cause));
+  }
+
+  private static Refused refusal(ZoneVersion merged, String error, String cause) {
+    return Refusals.of(
+        Refused.Kind.INVALID, merged.id(), error, cause + "; see swarmctl record list");
+  }
+
+  /// The number of RRsets that stay although the file has other data for them.
+  int unappliedCount() {
+    var all = new HashSet<>(timed.map(TimedImport::unapplied).orElse(Set.of()));
+    contradicted.forEach(rrset -> all.add(new UpdatedRRsets.Key(rrset.owner(), rrset.type())));
+    return all.size();
   }
 
   int contradictedCount() {

@@ -15,6 +15,7 @@ public final class ImportTracker {
   private volatile long bytesRead;
   private volatile long bytesToReplicate;
   private volatile long records;
+  private volatile int unappliedRRsets;
   private volatile LongSupplier replicated = () -> 0;
   private volatile String warning = "";
   private volatile List<TextProblem> warnings = List.of();
@@ -34,6 +35,15 @@ public final class ImportTracker {
 
   public void loaded(long recordCount) {
     records = recordCount;
+  }
+
+  /// Records how many RRsets stay although the file has other data for them.
+  void unapplied(int rrsets) {
+    unappliedRRsets = rrsets;
+  }
+
+  public int unappliedRRsets() {
+    return unappliedRRsets;
   }
 
   /// Sets a warning about the imported zone as a whole, which does not prevent the import. An empty
@@ -91,6 +101,7 @@ public final class ImportTracker {
     return ImportProgress.newBuilder()
         .setBytesReceived(Math.max(bytesReceived, bytesRead))
         .setRecords(records)
+        .setUnappliedRrsets(unappliedRRsets)
         .setBytesReplicated(Math.min(replicated.getAsLong(), bytesToReplicate))
         .setBytesToReplicate(bytesToReplicate)
         .setWarning(warning)

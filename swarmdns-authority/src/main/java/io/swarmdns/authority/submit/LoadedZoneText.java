@@ -104,6 +104,7 @@ public final class LoadedZoneText implements AutoCloseable {
           new ArrayList<>(ChangesetParser.texts(loaded.problems(), Problem.Severity.WARNING));
       warnings.addAll(base.foreign().warnings());
       stage.warnings(warnings);
+      stage.unapplied(base.foreign().unappliedCount());
       stage.warning(
           Stream.of(
                   warning(base, version),

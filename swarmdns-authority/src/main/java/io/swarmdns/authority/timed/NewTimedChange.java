@@ -4,24 +4,20 @@ import io.swarmdns.proto.Refused.Kind;
 import io.swarmdns.proto.StoredTimedChange;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.Timing;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
-import io.swarmdns.zone.store.DerivedData;
 import io.swarmdns.zone.store.NoteKind;
-import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.UpdatedRRsets;
 import io.swarmdns.zone.store.ZoneVersion;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Computes the timetable of a new timed change, checks it against the zone's other timed changes,
@@ -43,7 +39,7 @@ public record NewTimedChange(
   /// step must fit into a log entry, with the records and their signatures.
   static final int BYTES_MAX = 60_000;
 
-  private static final Duration LEAD_TIME_MAX = Duration.ofDays(3_653);
+  public static final Duration LEAD_TIME_MAX = Duration.ofDays(3_653);
 
   /// Allows for an election, and for secondary servers that have to transfer the lowered TTL.
   private static final Duration LOWERING_MARGIN = Duration.ofMinutes(5);
@@ -126,30 +122,37 @@ public record NewTimedChange(
   }
 
   /// Returns how long caches can hold the answers of one state: its records, or the negative answer
-  /// for a name that has none.
-  private int cacheSeconds(Function<TimedRRset, @Nullable RRsetData> state) {
+  /// for an RRset that is missing.
+  ///
+  /// @param isAnswered selects the missing RRsets that have a positive answer nevertheless
+  private int cacheSeconds(
+      Function<TimedRRset, @Nullable RRsetData> state, Predicate<TimedRRset> isAnswered) {
     int positive = lowers(state) ? timing.getLowerTtlSeconds() : longestTtl(state);
-    var withRecords = new HashSet<DomainName>();
-    rrsets.stream()
-        .filter(it -> state.apply(it) != null)
-        .forEach(it -> withRecords.add(it.owner()));
-    return rrsets.stream().allMatch(rrset -> withRecords.contains(rrset.owner()))
-        ? positive
-        : Math.max(positive, negativeTtl());
+    var present =
+        rrsets.stream()
+            .filter(it -> state.apply(it) != null)
+            .collect(Collectors.groupingBy(TimedRRset::owner));
+    for (var rrset : rrsets) {
+      boolean isPositive =
+          present.getOrDefault(rrset.owner(), List.of()).stream()
+              .anyMatch(it -> OldAnswers.canReplace(it.type(), rrset.type()));
+      if (!isPositive && !isAnswered.test(rrset)) {
+        return Math.max(positive, zone.negativeTtlSeconds());
+      }
+    }
+    return positive;
   }
 
-  /// RFC 2308 §3: the lower of the SOA record's TTL and its MINIMUM field.
-  private int negativeTtl() {
-    var apex = DerivedData.authored(zone, zone.origin(), new OwnerLookup(hasher));
-    var soa = Objects.requireNonNull(apex.get(RrType.SOA));
-    byte[] rdata = soa.records().getFirst();
-    int minimum = ByteBuffer.wrap(rdata).getInt(rdata.length - Integer.BYTES);
-    return (int) Math.min(soa.ttlSeconds(), Integer.toUnsignedLong(minimum));
+  private OldAnswers oldAnswers() {
+    return new OldAnswers(zone, hasher, rrsets);
   }
 
   private long cachedUntilMillis() {
-    return Math.max(
-        startMillis() + cacheSeconds(TimedRRset::before) * 1_000L, earlierAnswersExpireMillis());
+    var old = oldAnswers();
+    int seconds =
+        Math.max(
+            cacheSeconds(TimedRRset::before, old::isAnsweredByWildcard), old.displacedSeconds());
+    return Math.max(startMillis() + seconds * 1_000L, earlierAnswersExpireMillis());
   }
 
   /// Returns when the answers with the former, higher TTLs will have expired.
@@ -238,7 +241,22 @@ public record NewTimedChange(
     var warnings = new ArrayList<TextProblem>();
     long lateMillis =
         earlierAnswersExpireMillis() - startMillis() - timing.getLowerTtlSeconds() * 1_000L;
-    if (timing.hasLowerTtlSeconds() && lateMillis > 0) {
+    var displaced =
+        oldAnswers()
+            .longestDisplaced()
+            .filter(
+                it -> timing.hasLowerTtlSeconds() && it.ttlSeconds() > timing.getLowerTtlSeconds());
+    if (displaced.isPresent()) {
+      warnings.add(
+          warning(
+              "ttl-not-lowered",
+              "some old answers come from %s, whose TTL of %d s this change cannot lower: caches can hold them until %s"
+                  .formatted(
+                      displaced.get(),
+                      displaced.get().ttlSeconds(),
+                      TimedChange.time(cachedUntilMillis())),
+              "lower that TTL with swarmctl record set --ttl, and then schedule the change"));
+    } else if (timing.hasLowerTtlSeconds() && lateMillis > 0) {
       warnings.add(
           warning(
               "time-too-close",
@@ -256,7 +274,7 @@ public record NewTimedChange(
                   + timing.getLowerTtlSeconds(),
               ""));
     }
-    int newSeconds = cacheSeconds(TimedRRset::after);
+    int newSeconds = cacheSeconds(TimedRRset::after, _ -> false);
     if (timing.hasForSeconds() && newSeconds > timing.getForSeconds()) {
       warnings.add(
           warning(

@@ -126,6 +126,35 @@ public record TimedChange(StoredTimedChange header, List<TimedRRset> rrsets) {
     return new TimedChange(header, restricted);
   }
 
+  /// Returns a change whose old answers expire no earlier than this long after the switch.
+  TimedChange cachedAtLeast(int seconds) {
+    long millis =
+        Math.max(header.getCachedUntilMillis(), header.getStartMillis() + seconds * 1_000L);
+    return with(header.toBuilder().setCachedUntilMillis(millis));
+  }
+
+  /// Returns a temporary change with a later revert.
+  public TimedChange extended(Duration period) {
+    return with(header.toBuilder().setEndMillis(header.getEndMillis() + period.toMillis()));
+  }
+
+  /// Returns the data that a remaining step will write, and that is not served yet.
+  public @Nullable RRsetData pending(TimedRRset rrset) {
+    if (isStopped()) {
+      return null;
+    }
+    return switch (nextStep()) {
+      case LOWER_TTL, SWITCH -> rrset.after();
+      case REVERT -> rrset.before();
+      case RESTORE_TTL -> null;
+    };
+  }
+
+  /// Returns the time at which the [#pending] data will be written.
+  public long pendingMillis() {
+    return dueMillis(isStarted() ? Step.REVERT : Step.SWITCH);
+  }
+
   TimedChange withRestoredTtl() {
     return with(header.toBuilder().clearLowerTtlSeconds());
   }

@@ -5,6 +5,7 @@ import io.swarmdns.proto.TimedChangeInfo;
 import io.swarmdns.proto.TimedChangeInfo.State;
 import io.swarmdns.proto.TimetableEntry;
 import io.swarmdns.proto.TimetableEntry.Event;
+import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.text.RdataText;
@@ -71,11 +72,20 @@ public record TimedChangeReport(ZoneId zone, TimedChange change) {
     }
     long cachedMillis = change.header().getCachedUntilMillis();
     if (!change.isTemporary() || cachedMillis < change.dueMillis(Step.REVERT)) {
-      entries.add(
-          entry(Event.OLD_ANSWERS_EXPIRE, cachedMillis, "the last old answer expires from caches"));
+      entries.add(entry(Event.OLD_ANSWERS_EXPIRE, cachedMillis, expiry()));
     }
     entries.sort(Comparator.comparingLong(TimetableEntry::getTimeMillis));
     return entries;
+  }
+
+  /// Resolvers also cache the NS records of the delegation, which belong to the parent zone.
+  private String expiry() {
+    boolean changesApexServers =
+        change.rrsets().stream()
+            .anyMatch(it -> it.type() == RrType.NS && it.owner().equals(zone.origin()));
+    return changesApexServers
+        ? "the last old answer of this zone expires from caches; the TTL of the delegation in the parent zone is unknown"
+        : "the last old answer expires from caches";
   }
 
   private TimetableEntry entry(Step step) {

@@ -4,6 +4,7 @@ import io.swarmdns.proto.TextProblem;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.store.DerivedData;
+import io.swarmdns.zone.store.DynamicMarks;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
@@ -11,142 +12,181 @@ import io.swarmdns.zone.store.UpdatedRRsets;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
-/// Decides what the import of a zone file does to the RRsets of timed changes. Their records and
-/// TTLs stay, so that the file can have the new records at any time before the switch, and a
-/// mistake in the file publishes nothing early. The caller must keep both versions alive during the
-/// constructor.
+/// Decides what the import of a zone file does to the RRsets of timed changes. Their data stays as
+/// it is, even if the change has stopped, so that no file publishes anything early. A file may have
+/// the served data, or the data that the change will leave behind. The caller must keep both
+/// versions alive during the constructor.
 public final class TimedImport {
   private static final int WARNINGS_MAX = 20;
   private static final int NAMED_MAX = 5;
 
   private final ZoneVersion text;
   private final ZoneVersion current;
+  private final Text form;
   private final OwnerLookup lookup;
+  private final TimedSteps steps;
   private final Map<UpdatedRRsets.Key, RRsetChange> kept = new LinkedHashMap<>();
   private final List<TextProblem> warnings = new ArrayList<>();
-  private int deferred;
+  private final Set<UpdatedRRsets.Key> unapplied = new HashSet<>();
+  private final Set<UpdatedRRsets.Key> unconfirmed = new HashSet<>();
+  private final List<RRsetChange> changes;
+  private final Optional<String> conflict;
 
-  /// @param text the content of the file
-  /// @param isForeign selects the RRsets that the import leaves unchanged for other reasons
-  public TimedImport(
-      ZoneVersion text,
-      ZoneVersion current,
-      BiPredicate<DomainName, Integer> isForeign,
-      NameHash hasher) {
-    this.text = text;
-    this.current = current;
-    lookup = new OwnerLookup(hasher);
-    for (var change : TimedNotes.changes(current.notes())) {
-      if (!change.isStopped()) {
-        var rrsets =
-            change.rrsets().stream().filter(it -> !isForeign.test(it.owner(), it.type())).toList();
-        warnings.add(warning(change, rrsets).build());
-        rrsets.forEach(rrset -> keep(change, rrset));
-      }
-    }
+  /// The meaning of the imported text.
+  public enum Text {
+    /// The text describes the permanent state of the zone.
+    FILE,
+    /// Each difference from the served records is an edit.
+    EDITED_EXPORT
   }
 
-  private @Nullable RRsetData read(ZoneVersion zone, TimedRRset rrset) {
-    return DerivedData.authored(zone, rrset.owner(), lookup).get(rrset.type());
+  /// @param text the content of the file
+  /// @param isIgnored selects the RRsets that no file can contain
+  public TimedImport(
+      ZoneVersion text,
+      Text form,
+      ZoneVersion current,
+      BiPredicate<DomainName, Integer> isIgnored,
+      NameHash hasher) {
+    this.text = text;
+    this.form = form;
+    this.current = current;
+    lookup = new OwnerLookup(hasher);
+    steps = new TimedSteps(current, hasher);
+    for (var change : TimedNotes.changes(current.notes())) {
+      var rrsets =
+          change.rrsets().stream().filter(it -> !isIgnored.test(it.owner(), it.type())).toList();
+      warnings.add(warning(change, rrsets).build());
+      rrsets.forEach(rrset -> keep(change, rrset));
+    }
+    changes = new ArrayList<>(kept.values());
+    changes.removeIf(it -> Objects.equals(it.before(), it.after()));
+    var conflicts = new RecordConflicts(text, changes, hasher);
+    conflict = conflicts.ofSources();
+    changes.addAll(conflicts.aliasFamilies());
+  }
+
+  private @Nullable RRsetData inFile(TimedRRset rrset) {
+    return DerivedData.authored(text, rrset.owner(), lookup).get(rrset.type());
+  }
+
+  private boolean isDynamic(TimedRRset rrset) {
+    return DynamicMarks.has(current, rrset.owner(), rrset.type());
   }
 
   private void keep(TimedChange change, TimedRRset rrset) {
-    var inFile = read(text, rrset);
-    var served = read(current, rrset);
-    var earlier = kept.get(rrset.key());
-    var next = earlier == null ? inFile : earlier.after();
-    if (rrset.isPartial() && change.isStarted()) {
-      next =
-          withServedRecords(rrset, rrset.transition(next, rrset.before(), rrset.after()), served);
-    } else if (rrset.isPartial() && !change.isTemporary()) {
-      next = withServedRecords(rrset, next, served);
-    } else if (!rrset.isPartial() && isUntouched(change, rrset)) {
-      next = served;
+    var inFile = inFile(rrset);
+    var next = steps.current(rrset);
+    if (rrset.isPartial() && (inFile != null || !isDynamic(rrset))) {
+      var earlier = kept.get(rrset.key());
+      var shared = earlier == null ? inFile : earlier.after();
+      if (inFile != null && change.isStarted()) {
+        shared = rrset.transition(shared, rrset.before(), rrset.after()); // for the TTL
+      }
+      next = withServedRecords(rrset, shared);
     }
     kept.put(rrset.key(), new RRsetChange(rrset.owner(), rrset.type(), inFile, next));
   }
 
-  private boolean isUntouched(TimedChange change, TimedRRset rrset) {
-    return rrset.isSame(read(current, rrset), change.expected(rrset));
-  }
-
   /// Keeps each of the change's own records present or absent, as it is now.
-  private static @Nullable RRsetData withServedRecords(
-      TimedRRset rrset, @Nullable RRsetData data, @Nullable RRsetData served) {
-    var own = rrset.ownRecords();
-    var records = new ArrayList<>(rrset.without(data, own));
-    records.addAll(rrset.without(own, new RRsetData(0, rrset.without(own, served))));
+  private @Nullable RRsetData withServedRecords(TimedRRset rrset, @Nullable RRsetData data) {
+    var served = steps.current(rrset);
+    var records = new ArrayList<>(rrset.without(data, rrset.ownRecords()));
+    records.addAll(rrset.ownRecordsIn(served));
     var like = data == null ? served : data;
     return records.isEmpty() || like == null
         ? null
         : RRsetData.of(rrset.type(), like.ttlSeconds(), records);
   }
 
-  private boolean hasNewData(TimedRRset rrset) {
-    var inFile = read(text, rrset);
+  /// Whether the file agrees with the data, as far as the RRset belongs to the change.
+  private boolean fileHas(TimedRRset rrset, @Nullable RRsetData data) {
+    var inFile = inFile(rrset);
     return rrset.isPartial()
-        ? rrset.without(rrset.after(), inFile).isEmpty() && !rrset.overlap(inFile, rrset.before())
-        : rrset.isSame(inFile, rrset.after());
+        ? rrset.isSame(
+            new RRsetData(0, rrset.ownRecordsIn(inFile)),
+            new RRsetData(0, rrset.ownRecordsIn(data)))
+        : rrset.isSame(inFile, data);
+  }
+
+  private boolean fileHasServedData(TimedChange change, TimedRRset rrset) {
+    return fileHas(rrset, steps.current(rrset))
+        || fileHas(rrset, steps.withRestoredTtl(change, rrset));
+  }
+
+  /// A file that omits an RRset requests no data for it.
+  private boolean hasOtherData(TimedChange change, TimedRRset rrset, boolean willFinish) {
+    if (inFile(rrset) == null) {
+      return false;
+    }
+    if (form == Text.EDITED_EXPORT) {
+      return !fileHas(rrset, steps.current(rrset));
+    }
+    var outcome = change.isTemporary() ? rrset.before() : rrset.after();
+    return !fileHasServedData(change, rrset) && !(willFinish && fileHas(rrset, outcome));
+  }
+
+  /// Whether the file would delete an RRset that only the change keeps in the zone.
+  private boolean isOmitted(TimedChange change, TimedRRset rrset) {
+    var outcome = change.isTemporary() ? rrset.before() : rrset.after();
+    boolean isWanted = form == Text.FILE && !change.isStopped() && fileHas(rrset, outcome);
+    return inFile(rrset) == null
+        && !fileHasServedData(change, rrset)
+        && !isWanted
+        && !isDynamic(rrset)
+        && !isLeftToBase(rrset);
   }
 
   /// The file of an overlay may omit an inherited RRset.
   private boolean isLeftToBase(TimedRRset rrset) {
-    return rrset.stored().getInherited() && read(text, rrset) == null;
-  }
-
-  /// Whether the file has data that the change does not lead to.
-  private boolean hasOtherData(TimedChange change, TimedRRset rrset) {
-    var inFile = read(text, rrset);
-    return !rrset.isPartial()
-        && isUntouched(change, rrset)
-        && !isLeftToBase(rrset)
-        && !rrset.isSame(inFile, rrset.before())
-        && !(hasNewData(rrset) && (change.isStarted() || !change.isTemporary()))
-        && !rrset.isSame(inFile, change.expected(rrset));
-  }
-
-  /// Whether the import writes an RRset that another writer has taken from the change.
-  private boolean isOverwritten(TimedChange change, TimedRRset rrset) {
-    return !rrset.isPartial()
-        && !isUntouched(change, rrset)
-        && !rrset.isSame(read(text, rrset), read(current, rrset));
+    return rrset.stored().getInherited() && inFile(rrset) == null;
   }
 
   private TextProblem.Builder warning(TimedChange change, List<TimedRRset> rrsets) {
-    var others = rrsets.stream().filter(rrset -> hasOtherData(change, rrset)).toList();
+    boolean willFinish = !change.isStopped() && steps.conflict(change).isEmpty();
+    var others = rrsets.stream().filter(rrset -> hasOtherData(change, rrset, willFinish)).toList();
     if (!others.isEmpty()) {
-      deferred += others.size();
+      others.forEach(rrset -> unapplied.add(rrset.key()));
       return about(change, others, ", so the file's other records or TTL are not imported")
           .setAdvice(
-              "correct the file, or repeat the import after the change has ended; see swarmctl change list "
+              "correct the file, or confirm or cancel the change first; see swarmctl change list "
                   + current.id());
     }
-    var overwritten = rrsets.stream().filter(rrset -> isOverwritten(change, rrset)).toList();
-    if (!overwritten.isEmpty()) {
-      return about(change, overwritten, ", but was changed since, so the file's data applies now")
-          .setAdvice("see swarmctl change list " + current.id());
+    if (form == Text.FILE && willFinish) {
+      var missing = rrsets.stream().filter(rrset -> !fileHas(rrset, rrset.after())).toList();
+      if (!change.isTemporary() && !missing.isEmpty()) {
+        return about(change, missing, ", whose new records are not in the file")
+            .setAdvice(
+                "also put the new records into the file and into Git, or a later import will revert them");
+      }
+      var declared =
+          rrsets.stream()
+              .filter(it -> fileHas(it, it.after()) && !isLeftToBase(it) && !isDynamic(it))
+              .toList();
+      if (change.isTemporary() && change.isStarted() && !declared.isEmpty()) {
+        declared.forEach(rrset -> unconfirmed.add(rrset.key()));
+        return about(change, declared, ", which will be reverted although the file has this state")
+            .setAdvice(
+                "to keep it, run: swarmctl change confirm %s %s"
+                    .formatted(current.id(), change.id()));
+      }
     }
-    var missing = rrsets.stream().filter(rrset -> !hasNewData(rrset)).toList();
-    if (!change.isTemporary() && !missing.isEmpty()) {
-      return about(change, missing, ", whose new records are not in the file")
+    var omitted = rrsets.stream().filter(rrset -> isOmitted(change, rrset)).toList();
+    if (!omitted.isEmpty()) {
+      return about(change, omitted, ", so its records stay although the file omits them")
           .setAdvice(
-              "also put the new records into the file and into Git, or a later import will revert them");
-    }
-    var declared =
-        rrsets.stream().filter(rrset -> hasNewData(rrset) && !isLeftToBase(rrset)).toList();
-    if (change.isTemporary() && change.isStarted() && !declared.isEmpty()) {
-      deferred += declared.size();
-      return about(change, declared, ", which will be reverted although the file has this state")
-          .setAdvice(
-              "to keep it, run: swarmctl change confirm %s %s"
-                  .formatted(current.id(), change.id()));
+              "repeat the import after the change has ended; see swarmctl change list "
+                  + current.id());
     }
     return about(change, change.rrsets(), ", which the import leaves alone").setInformational(true);
   }
@@ -165,12 +205,25 @@ public final class TimedImport {
 
   /// Returns the changes from the file's data to the data that stays.
   public List<RRsetChange> changes() {
-    return kept.values().stream().filter(it -> !Objects.equals(it.before(), it.after())).toList();
+    return changes;
   }
 
-  /// The number of RRsets whose other data in the file is not imported.
+  /// Returns the error if a POOL, STEER, ALIAS or LUA record cannot coexist with the data that
+  /// stays.
+  public Optional<String> conflict() {
+    return conflict;
+  }
+
+  /// The RRsets whose other data in the file is not imported.
+  public Set<UpdatedRRsets.Key> unapplied() {
+    return unapplied;
+  }
+
+  /// The number of RRsets that are [#unapplied], or whose temporary state the file declares.
   public int deferredRRsets() {
-    return deferred;
+    var all = new HashSet<>(unapplied);
+    all.addAll(unconfirmed);
+    return all.size();
   }
 
   /// Names each timed change, with those that need attention first.

@@ -17,8 +17,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -96,6 +98,20 @@ public final class TimedNotes {
     }
   }
 
+  /// Returns the IDs of the timed changes that an edit creates, advances, stops or ends.
+  public static Set<String> changedIds(List<RRsetChange> edit) {
+    var ids = new HashSet<String>();
+    for (var change : edit) {
+      if (NoteKind.TIMED.has(change.type())) {
+        var before = parts(change.owner(), change.type(), change.before());
+        var after = parts(change.owner(), change.type(), change.after());
+        before.stream().filter(part -> !after.contains(part)).forEach(part -> ids.add(part.id()));
+        after.stream().filter(part -> !before.contains(part)).forEach(part -> ids.add(part.id()));
+      }
+    }
+    return ids;
+  }
+
   /// Returns the source records that a later step or a cancellation can write.
   public static List<SourceRecord> pendingSources(ZoneNotes notes) {
     var sources = new ArrayList<SourceRecord>();
@@ -140,7 +156,7 @@ public final class TimedNotes {
   /// @param next the change as it is to be stored; empty to remove it
   static List<RRsetChange> writes(ZoneNotes notes, TimedChange change, Optional<TimedChange> next) {
     var writes = new ArrayList<RRsetChange>();
-    for (var rrset : change.rrsets()) {
+    for (var rrset : next.orElse(change).rrsets()) {
       int type = NoteKind.TIMED.on(rrset.type());
       var note = notes.at(rrset.owner()).get(type);
       var parts = new ArrayList<>(parts(rrset.owner(), type, note));

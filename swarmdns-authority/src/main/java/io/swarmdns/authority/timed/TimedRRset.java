@@ -89,6 +89,16 @@ public record TimedRRset(DomainName owner, int type, StoredTimedRRset stored) {
     return new RRsetData(0, records);
   }
 
+  /// Returns the new records that the former data lacks.
+  public RRsetData added() {
+    return new RRsetData(0, without(after(), before()));
+  }
+
+  /// Returns those of the [#ownRecords] that the data has.
+  public List<byte[]> ownRecordsIn(@Nullable RRsetData data) {
+    return without(data, new RRsetData(0, without(data, ownRecords())));
+  }
+
   /// Returns the records of `data` that `other` lacks.
   List<byte[]> without(@Nullable RRsetData data, @Nullable RRsetData other) {
     var excluded = canonical(other);
@@ -98,7 +108,7 @@ public record TimedRRset(DomainName owner, int type, StoredTimedRRset stored) {
   }
 
   /// Whether the two have a record in common.
-  boolean overlap(@Nullable RRsetData one, @Nullable RRsetData other) {
+  public boolean overlap(@Nullable RRsetData one, @Nullable RRsetData other) {
     return one != null && without(one, other).size() < one.records().size();
   }
 

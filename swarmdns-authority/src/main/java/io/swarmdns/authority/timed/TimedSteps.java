@@ -1,5 +1,6 @@
 package io.swarmdns.authority.timed;
 
+import io.swarmdns.authority.guard.AcmeRecords;
 import io.swarmdns.authority.timed.TimedChange.Step;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
@@ -24,26 +25,53 @@ import org.jspecify.annotations.Nullable;
 /// on the version. Not thread-safe.
 public final class TimedSteps {
   private final ZoneVersion zone;
+  private final NameHash hasher;
   private final OwnerLookup lookup;
 
   public TimedSteps(ZoneVersion zone, NameHash hasher) {
     this.zone = zone;
+    this.hasher = hasher;
     lookup = new OwnerLookup(hasher);
   }
 
-  /// Returns why the next step would overwrite another writer's later change, if it would.
+  /// Returns why the next step would overwrite another writer's later change, or take away more
+  /// than the change has added.
   public Optional<String> conflict(TimedChange change) {
     if (change.nextStep() == Step.RESTORE_TTL) {
       return conflict(change, rrset -> hasOtherTtl(change, rrset));
     }
     return change.isStarted()
-        ? revertConflict(change)
+        ? revertConflict(change).or(() -> emptiedRRset(change))
         : conflict(change, rrset -> preventsSwitch(change, rrset));
   }
 
   /// Returns why a revert would overwrite another writer's later change, if it would.
   public Optional<String> revertConflict(TimedChange change) {
     return conflict(change, rrset -> isChangedByOthers(change, rrset, rrset.before()));
+  }
+
+  /// Returns why a revert would empty an RRset that existed before the change, if it would.
+  public Optional<String> emptiedRRset(TimedChange change) {
+    return change.rrsets().stream()
+        .filter(this::isEmptiedByRevert)
+        .findFirst()
+        .map(rrset ->
+            "the revert would delete %s, whose other records were removed in the meantime"
+                .formatted(rrset));
+  }
+
+  /// Version 0.3.0 also stores `before` if the RRset had only ACME challenges.
+  private boolean isEmptiedByRevert(TimedRRset rrset) {
+    var current = current(rrset);
+    return rrset.isPartial()
+        && rrset.before() != null
+        && current != null
+        && rrset.transition(current, rrset.after(), rrset.before()) == null
+        && !isChallenge(rrset, List.of());
+  }
+
+  private static boolean isChallenge(TimedRRset rrset, List<byte[]> records) {
+    return rrset.type() == RrType.TXT && AcmeRecords.areChallenges(rrset.owner(), records);
   }
 
   private Optional<String> conflict(TimedChange change, Predicate<TimedRRset> isChanged) {
@@ -99,8 +127,53 @@ public final class TimedSteps {
     };
   }
 
+  /// Returns the change as [#advance] stores it; empty if its next step is the last one.
+  public Optional<TimedChange> advanced(TimedChange change) {
+    if (change.nextStep() != Step.SWITCH) {
+      return change.advanced();
+    }
+    var rrsets = change.rrsets().stream().map(this::asSwitched).toList();
+    return withPresentTtls(change).advanced().map(next -> new TimedChange(next.header(), rrsets));
+  }
+
+  /// Postpones the expiry of the old answers if the switch would now displace records with a longer
+  /// TTL.
+  public TimedChange withPresentTtls(TimedChange change) {
+    return change.isStarted()
+        ? change
+        : change.cachedAtLeast(new OldAnswers(zone, hasher, change.rrsets()).displacedSeconds());
+  }
+
+  /// Records whether an addition joins lasting records, which must not be gone when it is reverted.
+  private TimedRRset asSwitched(TimedRRset rrset) {
+    if (!rrset.isPartial() || !rrset.isAddition()) {
+      return rrset;
+    }
+    var current = current(rrset);
+    var stored = rrset.stored().toBuilder();
+    if (current == null || !hasLastingRecords(rrset, current)) {
+      stored.clearBefore();
+    } else if (!stored.hasBefore()) {
+      stored.setBefore(TimedRRset.message(current.ttlSeconds(), List.of()));
+      stored.getAfterBuilder().setTtlSeconds(current.ttlSeconds());
+    }
+    return new TimedRRset(rrset.owner(), rrset.type(), stored.build());
+  }
+
+  /// The records of another temporary change count only if that change has joined lasting records.
+  private boolean hasLastingRecords(TimedRRset rrset, RRsetData current) {
+    var lasting = current.records();
+    for (var other : TimedNotes.parts(zone.notes(), rrset.key())) {
+      var part = other.rrsets().getFirst();
+      if (other.isStarted() && other.isTemporary() && part.before() == null) {
+        lasting = part.without(new RRsetData(0, lasting), part.after());
+      }
+    }
+    return !lasting.isEmpty() && !isChallenge(rrset, lasting);
+  }
+
   private List<RRsetChange> switchRecords(TimedChange change) {
-    var changes = new ArrayList<>(TimedNotes.writes(zone.notes(), change, change.advanced()));
+    var changes = new ArrayList<>(TimedNotes.writes(zone.notes(), change, advanced(change)));
     for (var rrset : change.rrsets()) {
       var next = rrset.transition(current(rrset), rrset.before(), change.lowered(rrset.after()));
       if (!rrset.isSame(current(rrset), next)) {
@@ -165,6 +238,7 @@ public final class TimedSteps {
         rrset ->
             rrset.isAddition()
                     && !replaced.contains(rrset.owner())
+                    && !isEmptiedByRevert(rrset)
                     && !isChangedByOthers(change, rrset, rrset.before())
                 ? rrset.transition(current(rrset), rrset.after(), rrset.before())
                 : withRestoredTtl(change, rrset));
@@ -240,7 +314,7 @@ public final class TimedSteps {
   }
 
   /// Returns the RRset as a zone file would list it.
-  @Nullable RRsetData current(TimedRRset rrset) {
+  public @Nullable RRsetData current(TimedRRset rrset) {
     return DerivedData.authored(zone, rrset.owner(), lookup).get(rrset.type());
   }
 }

@@ -6,7 +6,6 @@ import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.OverlayRules;
 import io.swarmdns.zone.store.RRsetChange;
-import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.UpdatedRRsets;
 import io.swarmdns.zone.store.ZoneNotes;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -14,16 +13,19 @@ import io.swarmdns.zone.text.RecordTypes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /// Tells the author of an edit about the timed changes that the edit concerns. The caller must hold
 /// a lease on the zone version.
 ///
 /// @param zone the version that includes the edit
 public record TimedWarnings(ZoneVersion zone, NameHash hasher) {
-  static final String CODE = "timed-change";
+  public static final String CODE = "timed-change";
 
   /// Returns the warnings about an edit's changes.
-  public List<TextProblem> of(List<RRsetChange> changes) {
+  ///
+  /// @param doomed the IDs of the timed changes that get a warning of [#willStop] instead
+  public List<TextProblem> of(List<RRsetChange> changes, Set<String> doomed) {
     var warnings = new ArrayList<TextProblem>();
     if (zone.notes().isEmpty()) {
       return warnings;
@@ -42,8 +44,9 @@ public record TimedWarnings(ZoneVersion zone, NameHash hasher) {
     for (var change : changes) {
       if (!NoteKind.isNote(change.type()) || RrType.isPseudo(change.type())) {
         for (var part : TimedNotes.parts(zone.notes(), change.owner(), change.type())) {
-          if (!written.contains(part.id())) {
-            warnings.add(afterWrite(part));
+          if (!written.contains(part.id()) && !doomed.contains(part.id())) {
+            var message = "%s has %s".formatted(part.rrsets().getFirst(), part);
+            warnings.add(about(part, message).setInformational(true).build());
           }
         }
       }
@@ -59,14 +62,13 @@ public record TimedWarnings(ZoneVersion zone, NameHash hasher) {
         .build();
   }
 
-  private TextProblem afterWrite(TimedChange part) {
-    var rrset = part.rrsets().getFirst();
-    if (!part.isStopped() && new TimedSteps(zone, hasher).conflict(part).isPresent()) {
-      return about(part, "%s has %s, which will now stop".formatted(rrset, part))
-          .setAdvice("to end it, run: " + command(part.isStarted() ? "confirm" : "cancel", part))
-          .build();
-    }
-    return about(part, "%s has %s".formatted(rrset, part)).setInformational(true).build();
+  /// Returns the warning about a timed change whose next steps cannot all run after the edit.
+  public TextProblem willStop(TimedChange change, String reason) {
+    return about(
+            change,
+            "%s has %s, which will stop: %s".formatted(change.rrsets().getFirst(), change, reason))
+        .setAdvice("to end it, run: " + command(change.isStarted() ? "confirm" : "cancel", change))
+        .build();
   }
 
   /// Returns the warnings about overrides that have copied temporary records from the base zone.
@@ -79,8 +81,10 @@ public record TimedWarnings(ZoneVersion zone, NameHash hasher) {
       }
       for (var part : TimedNotes.parts(base, change.owner(), change.type())) {
         var rrset = part.rrsets().getFirst();
-        var temporary = new RRsetData(0, rrset.without(rrset.after(), rrset.before()));
-        if (part.isTemporary() && part.isStarted() && rrset.overlap(change.after(), temporary)) {
+
+        if (part.isTemporary()
+            && part.isStarted()
+            && rrset.overlap(change.after(), rrset.added())) {
           var message =
               "%s has %s in the base zone, but the override keeps its records after the revert"
                   .formatted(rrset, part);

@@ -30,7 +30,7 @@ public final class AliasFamilies {
   }
 
   /// Returns the [#FIXED] note for a name with these authored types, or null.
-  static @Nullable RRsetData markFor(Set<Integer> authored) {
+  public static @Nullable RRsetData markFor(Set<Integer> authored) {
     return authored.contains(RrType.ALIAS)
         ? TYPES.stream()
             .filter(authored::contains)

@@ -4,6 +4,7 @@ import static io.swarmdns.admin.http.Route.RequiredScope.ZONES;
 
 import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.ApiEditSubmitter;
+import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.ApiNames;
 import io.swarmdns.admin.http.Route;
 import io.swarmdns.proto.ChangeResult;
@@ -44,16 +45,22 @@ public final class TimedChangeRoutes {
                 call -> list(call, call.zone().toString()))
             .withReplyType(TimedChangeList.getDescriptor()),
         Route.of(
-                "POST zones/{zone}/timed-changes/{id}/confirm?comment&override",
+                "POST zones/{zone}/timed-changes/{id}/confirm?comment&dry_run&override",
                 ZONES,
                 "Keeps the new records of a timed change, and ends it",
                 call -> end(call, Action.CONFIRM))
             .withReplyType(ChangeResult.getDescriptor()),
         Route.of(
-                "POST zones/{zone}/timed-changes/{id}/cancel?comment&override",
+                "POST zones/{zone}/timed-changes/{id}/cancel?comment&dry_run&override",
                 ZONES,
                 "Drops a scheduled change, or reverts a temporary one now",
                 call -> end(call, Action.CANCEL))
+            .withReplyType(ChangeResult.getDescriptor()),
+        Route.of(
+                "POST zones/{zone}/timed-changes/{id}/extend?seconds&comment&dry_run",
+                ZONES,
+                "Postpones the revert of a temporary change",
+                call -> end(call, Action.EXTEND))
             .withReplyType(ChangeResult.getDescriptor()));
   }
 
@@ -88,10 +95,25 @@ public final class TimedChangeRoutes {
             .setOrigin(call.zone().toString())
             .setId(call.pathParameter("id"))
             .setAction(action);
+    if (action == Action.EXTEND) {
+      end.setExtendSeconds(seconds(call));
+    }
     var changeset =
         Changeset.newBuilder()
             .setComment(call.parameter("comment"))
             .addAllOverride(ChangeRoutes.overrides(call));
-    call.reply(call.edits().withWarnings().endTimedChange(end, changeset));
+    var edits = call.edits().withWarnings();
+    call.reply(
+        call.isDryRun()
+            ? ApiEditSubmitter.plans(edits.plan(end, changeset))
+            : edits.endTimedChange(end, changeset));
+  }
+
+  private static int seconds(ApiCall call) {
+    var text = call.parameter("seconds");
+    if (!text.matches("\\d{1,9}")) {
+      throw new ApiException(400, "the parameter 'seconds' must give the period that is added");
+    }
+    return Integer.parseInt(text);
   }
 }

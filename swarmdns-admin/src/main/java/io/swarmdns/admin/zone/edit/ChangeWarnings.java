@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /// Finds the likely mistakes of a request, for its preview, its commit and its diff. Existing
 /// problems are not reported. Blocks.
@@ -48,6 +49,8 @@ public record ChangeWarnings(
   /// The form in which the author has sent the change.
   public enum Input {
     RECORDS,
+    /// Records that a timed change will write, which cannot affect other timed changes until then.
+    TIMED_RECORDS,
     /// Loading the file reports its own warnings, with their line numbers.
     ZONE_FILE
   }
@@ -57,7 +60,8 @@ public record ChangeWarnings(
   }
 
   /// Returns the warnings by planned zone. The first zone also gets those about other zones.
-  public Map<ZoneId, List<TextProblem>> of(PlannedZones plan, Input input) {
+  public Map<ZoneId, List<TextProblem>> of(PlannedZones plan, Input input)
+      throws InterruptedException {
     var byZone = new LinkedHashMap<ZoneId, List<TextProblem>>();
     if (plan.zones().isEmpty()) {
       return byZone;
@@ -88,10 +92,20 @@ public record ChangeWarnings(
           }
           byZone.getOrDefault(id, ofFirst).addAll(warnings(id, shown));
         });
+    var steps = new StepWarnings(stored, plan, isReadable);
     for (var zone : plan.zones()) {
-      boolean isHidden = zone.kind() == PlannedZone.Kind.INHERITED && !isReadable.test(zone.id());
-      if (input == Input.RECORDS && !isHidden) {
-        Objects.requireNonNull(byZone.get(zone.id())).addAll(ofEdit(zone));
+      if (zone.kind() == PlannedZone.Kind.INHERITED && !isReadable.test(zone.id())) {
+        continue;
+      }
+      var warnings = Objects.requireNonNull(byZone.get(zone.id()));
+      var doomed = Map.<String, TextProblem>of();
+      if (zone.kind() == PlannedZone.Kind.CHANGED) {
+        doomed = input == Input.TIMED_RECORDS ? doomed : steps.ofDoomedSteps(zone);
+        warnings.addAll(doomed.values());
+        warnings.addAll(steps.ofPendingTargets(zone));
+      }
+      if (input != Input.ZONE_FILE) {
+        warnings.addAll(ofEdit(zone, doomed.keySet()));
       }
     }
     findings.limits().forEach(limit -> ofFirst.add(Diagnostics.remark("not-checked", limit)));
@@ -161,7 +175,7 @@ public record ChangeWarnings(
   }
 
   /// Returns the warnings that concern an edit itself, rather than the resulting records.
-  private List<TextProblem> ofEdit(PlannedZone zone) {
+  private List<TextProblem> ofEdit(PlannedZone zone, Set<String> doomed) {
     var after = zone.version(Side.AFTER).orElse(null);
     if (after == null || zone.edit().isEmpty()) {
       return List.of();
@@ -175,7 +189,7 @@ public record ChangeWarnings(
           .forEach(change -> warnings.add(spfRemoved(zone.id(), change.owner())));
     }
     var timed = new TimedWarnings(after, context.state().hasher());
-    warnings.addAll(timed.of(changes));
+    warnings.addAll(timed.of(changes, doomed));
     if (after.isOverlay()) {
       try (var base = context.state().leaseInAnyGroup(ZoneId.of(after.origin())).orElse(null)) {
         if (base != null) {

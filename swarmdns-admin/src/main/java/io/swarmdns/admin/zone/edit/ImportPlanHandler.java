@@ -121,7 +121,8 @@ public record ImportPlanHandler(EditHandler edits) {
           .addAllWarnings(job.tracker().warnings())
           .setPrivate(loaded.isMarkedPrivate())
           .setContradictedRrsets(base.contradictedRRsets())
-          .setDeferredRrsets(base.deferredRRsets());
+          .setDeferredRrsets(base.deferredRRsets())
+          .setUnappliedRrsets(job.tracker().unappliedRRsets());
     }
 
     private PlanBuilder lines(ImportBase base, ZoneVersion content) {

@@ -16,6 +16,8 @@ import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.proto.PlannedGuards;
+import io.swarmdns.proto.Refused;
+import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.Wait;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.InView;
@@ -28,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// Reports the changes that an edit would make, without applying them. Blocks.
 ///
@@ -41,12 +44,29 @@ public record PlanHandler(EditHandler edits) {
   public EditPlan plan(
       Actor actor, EditRequest sent, ChangeWarnings.Input input, EditPlan.Observer observer)
       throws InterruptedException {
-    var state = group().state();
     var request = ChangesetExpansion.of(sent, edits.context().clusterSettings());
-    var lastChanges = LastChanges.of(request.getChangeset(), state);
+    var lastChanges = LastChanges.of(request.getChangeset(), group().state());
     var changeset = lastChanges.changeset();
     var submission = actor.submission(changeset, Wait.COMMITTED).build();
-    var author = EffectPreview.author(actor, changeset.getOverrideList());
+    var plan = plan(actor, submission, () -> edits.rejection(request), input, observer);
+    plan.zones().forEach(zone -> lastChanges.addTo(zone.summary()));
+    return plan;
+  }
+
+  /// Previews a request that the node has prepared for the leader.
+  public EditPlan planPrepared(Actor actor, SubmitRequest submission) throws InterruptedException {
+    return plan(actor, submission, Optional::empty, ChangeWarnings.Input.RECORDS, (_, _, _) -> {});
+  }
+
+  private EditPlan plan(
+      Actor actor,
+      SubmitRequest submission,
+      Supplier<Optional<Refused>> rejection,
+      ChangeWarnings.Input input,
+      EditPlan.Observer observer)
+      throws InterruptedException {
+    var state = group().state();
+    var author = EffectPreview.author(actor, submission.toBuilder());
     var plans = new ArrayList<ZonePlan>();
     var planned = new AtomicReference<>(new PlannedZones(state));
     Consumer<Proposal> reader =
@@ -60,8 +80,7 @@ public record PlanHandler(EditHandler edits) {
           }
         };
     try {
-      var refused =
-          edits.rejection(request).or(() -> group().preview().preview(submission, reader));
+      var refused = rejection.get().or(() -> group().preview().preview(submission, reader));
       if (refused.isPresent()) {
         var locator = edits.context().locator();
         return new EditPlan(refused.map(it -> ZoneNotFound.withSuggestion(locator, it)), List.of());
@@ -70,9 +89,9 @@ public record PlanHandler(EditHandler edits) {
     } finally {
       planned.get().close();
     }
-    addUnchangedZones(changeset, plans);
+    addUnchangedZones(submission.getChangeset(), plans);
     plans.getFirst().summary().setWarning(String.join("; ", edits.warningsBefore(submission)));
-    plans.forEach(zone -> lastChanges.addTo(zone.summary()));
+
     return new EditPlan(Optional.empty(), plans);
   }
 

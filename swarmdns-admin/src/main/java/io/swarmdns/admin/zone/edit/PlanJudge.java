@@ -28,7 +28,8 @@ final class PlanJudge {
       Actor actor,
       GuardedAuthor author,
       PlannedZones zones,
-      ChangeWarnings.Input input) {
+      ChangeWarnings.Input input)
+      throws InterruptedException {
     this.edits = edits;
     this.zones = zones;
     this.author = author;

@@ -137,6 +137,7 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator locat
           new ZoneCopy(zone, state, origin),
           wanted,
           responses);
+      responses.complete();
       return;
     }
     var form = request.getDifferences() ? Form.DIFFERENCES : Form.OVERLAY;
@@ -151,6 +152,12 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator locat
       rewrite = () -> DeclaredExport.annotations(zone, overlay, ignored);
     }
     write(content, new Heading(zone.id().view(), isPrivate, overlay), rewrite, wanted, responses);
+    if (wanted.isWholeZone() && !request.hasFields() && !request.hasSerial()) {
+      for (var remark : OmittedTimedChanges.remarks(zone, request)) {
+        responses.sendBlocking(TextPiece.newBuilder().addRemarks(remark).build());
+      }
+    }
+    responses.complete();
   }
 
   /// Selects the records to export.
@@ -251,6 +258,7 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator locat
         ExportRewrite.NONE,
         new RecordFilter(Optional.empty(), 0, isSignedHere),
         responses);
+    responses.complete();
   }
 
   private static void write(
@@ -292,7 +300,6 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator locat
     for (var remark : rewrite.remarks()) {
       responses.sendBlocking(TextPiece.newBuilder().addRemarks(remark).build());
     }
-    responses.complete();
   }
 
   private static void write(

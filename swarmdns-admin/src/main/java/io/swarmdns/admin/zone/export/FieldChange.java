@@ -51,7 +51,7 @@ public record FieldChange(ZoneVersion zone, FieldEdit edit) implements ExportRew
   @Override
   public List<TextProblem> remarks() {
     var message =
-        "RRsets that keep their TTL: %,d (inherited, from dynamic updates, or of type POOL, STEER, ALIAS or LUA); see swarmctl record set --ttl"
+        "RRsets that keep their TTL: %,d (inherited, from dynamic updates, with a timed change, or of type POOL, STEER, ALIAS or LUA); see swarmctl record set --ttl"
             .formatted(edit.keptRRsets());
     return edit.keptRRsets() == 0 ? List.of() : List.of(Diagnostics.remark("ttl-kept", message));
   }

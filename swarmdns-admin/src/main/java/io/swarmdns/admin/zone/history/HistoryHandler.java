@@ -184,7 +184,7 @@ public record HistoryHandler(
 
   /// Returns the warnings about the changes, but only if the zone is still at the given serial.
   private List<TextProblem> warnings(
-      Actor actor, ZoneId zone, int serial, List<RRsetChange> changes) {
+      Actor actor, ZoneId zone, int serial, List<RRsetChange> changes) throws InterruptedException {
     try (var held = store.lease(zone).orElse(null);
         var plan = new PlannedZones(state)) {
       if (held == null || held.get().serial() != serial) {

@@ -3,29 +3,26 @@ package io.swarmdns.authority.timed.jobs;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.jobs.JobContext;
-import io.swarmdns.authority.settings.Guard;
 import io.swarmdns.authority.state.ChangeSources;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.Submissions;
-import io.swarmdns.authority.timed.TimedAuthors;
 import io.swarmdns.authority.timed.TimedChange;
 import io.swarmdns.authority.timed.TimedChange.Step;
 import io.swarmdns.authority.timed.TimedNotes;
 import io.swarmdns.authority.timed.TimedObstacles;
-import io.swarmdns.authority.timed.TimedRRset;
 import io.swarmdns.authority.timed.TimedRequests;
 import io.swarmdns.authority.timed.TimedSteps;
+import io.swarmdns.authority.timed.forecast.RelatedChanges;
+import io.swarmdns.authority.timed.forecast.StepForecast;
+import io.swarmdns.authority.timed.forecast.StepJudge;
+import io.swarmdns.authority.timed.forecast.StepRequests;
 import io.swarmdns.proto.HistoryRecord.Source;
 import io.swarmdns.proto.Refused;
-import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.system.TaskMonitor;
 import io.swarmdns.zone.name.ZoneId;
-import io.swarmdns.zone.store.RRsetChange;
-import io.swarmdns.zone.store.UpdatedRRsets;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -59,6 +56,7 @@ final class DueSteps {
   private final JobContext context;
   private final GroupContext group;
   private final ZoneId id;
+  private final StepJudge judge;
   private final long nowMillis;
   private final List<Attempt> attempts = new ArrayList<>();
 
@@ -76,37 +74,52 @@ final class DueSteps {
   private record Attempt(
       TimedChange change, Action action, String reason, CompletableFuture<EditOutcome> outcome) {}
 
-  DueSteps(JobContext context, GroupContext group, ZoneId id, long nowMillis) {
+  DueSteps(JobContext context, GroupContext group, ZoneId id, StepJudge judge) {
     this.context = context;
     this.group = group;
     this.id = id;
-    this.nowMillis = nowMillis;
+    this.judge = judge;
+    nowMillis = judge.nowMillis();
   }
 
-  /// Submits the steps that are due. Changes that share an RRset take turns, because each edit
-  /// expects that RRset's note to be unchanged.
+  /// Submits the steps that are due. Related changes take turns, so that each step is judged
+  /// against the results of the earlier ones.
   void submit(ZoneVersion zone, List<TimedChange> running) {
-    var due = running.stream().filter(change -> change.dueMillis() <= nowMillis).toList();
+    var due =
+        running.stream()
+            .filter(change -> change.dueMillis() <= nowMillis)
+            .sorted(StepForecast.DUE_FIRST)
+            .toList();
     long restoredMillis =
         lastRestoreMillis(due.stream().mapToLong(TimedChange::dueMillis).min().orElse(nowMillis));
-    var obstacles = new TimedObstacles(context.cluster(), zone, group.store().hasher());
-    var busy = new HashSet<UpdatedRRsets.Key>();
+    var related = new RelatedChanges(zone.origin(), due);
+    var busy = new HashSet<TimedChange>();
     for (var change : due) {
-      var keys = change.rrsets().stream().map(TimedRRset::key).toList();
-      if (attempts.size() < STEPS_MAX && Collections.disjoint(busy, keys)) {
-        busy.addAll(keys);
-        var obstacle = lateness(change).or(() -> obstacles.of(change));
-        if (change.dueMillis() <= restoredMillis) {
-          attempts.add(submit(zone, change, Action.HOLD, TimedChange.OVERDUE_AFTER_RESTORE));
-        } else if (obstacle.isEmpty()) {
-          attempts.add(submit(zone, change, Action.ADVANCE, ""));
-        } else {
-          boolean isRevoked = change.nextStep() == Step.REVERT && obstacles.isRevoked(change);
-          attempts.add(
-              submit(zone, change, isRevoked ? Action.REVOKE : Action.STOP, obstacle.get()));
-        }
+      if (attempts.size() < STEPS_MAX && !busy.contains(change)) {
+        busy.addAll(related.group(change));
+        attempts.add(
+            change.dueMillis() <= restoredMillis
+                ? submit(zone, change, Action.HOLD, TimedChange.OVERDUE_AFTER_RESTORE)
+                : advance(zone, change));
       }
     }
+  }
+
+  private Attempt advance(ZoneVersion zone, TimedChange change) {
+    var obstacles = new TimedObstacles(context.cluster(), zone, group.store().hasher());
+    var obstacle = lateness(change).or(() -> obstacles.of(change));
+    boolean isRevert = change.nextStep() == Step.REVERT;
+    boolean isRevoked = isRevert && obstacles.isRevoked(change);
+    var neededName =
+        isRevert && (obstacle.isEmpty() || isRevoked)
+            ? judge.neededName(zone, change)
+            : Optional.<String>empty();
+    if (neededName.isPresent()) {
+      return submit(zone, change, Action.STOP, obstacle.orElse(neededName.get()));
+    }
+    return obstacle.isEmpty()
+        ? submit(zone, change, Action.ADVANCE, "")
+        : submit(zone, change, isRevoked ? Action.REVOKE : Action.STOP, obstacle.get());
   }
 
   /// Returns the time of the zone's last restore, or 0 if there was none since the given time.
@@ -136,22 +149,19 @@ final class DueSteps {
 
   private Attempt submit(ZoneVersion zone, TimedChange change, Action action, String reason) {
     var steps = new TimedSteps(zone, group.store().hasher());
-    var request =
+    var edit =
         switch (action) {
-          case ADVANCE -> request(change, event(change.nextStep()), steps.advance(change));
-          case REVOKE -> request(change, "stopped", steps.stopWithoutAdditions(change, reason));
-          case STOP -> request(change, "stopped", steps.stop(change, reason));
-          case HOLD -> request(change, "stopped", steps.hold(change, reason));
+          case ADVANCE -> steps.advance(change);
+          case REVOKE -> steps.stopWithoutAdditions(change, reason);
+          case STOP -> steps.stop(change, reason);
+          case HOLD -> steps.hold(change, reason);
         };
-    if (action != Action.ADVANCE || change.isStarted()) {
-      request.setRestoresRecords(true).getChangesetBuilder().clearOverride();
-      if (request.getByOwner()) {
-        request.getChangesetBuilder().addOverride(Guard.LOCKED.toString());
-      }
-    }
-    if (action != Action.ADVANCE || change.nextStep() != Step.SWITCH) {
-      TimedRequests.keepingMarks(request);
-    }
+    var requests = new StepRequests(id, change);
+    boolean advances = action == Action.ADVANCE;
+    var request = advances ? requests.ofNextStep() : requests.ofRestoration();
+    request.getChangesetBuilder().setRequestId(EditRequest.newId(context.random()));
+    TimedRequests.complete(
+        request, id, change, advances ? event(change.nextStep()) : "stopped", edit);
     return new Attempt(change, action, reason, group.leader().submit(request.build()));
   }
 
@@ -162,27 +172,6 @@ final class DueSteps {
       case REVERT -> "reverted";
       case RESTORE_TTL -> "restores the TTL";
     };
-  }
-
-  private SubmitRequest.Builder request(
-      TimedChange change, String event, List<RRsetChange> changes) {
-    var header = change.header();
-    var request =
-        SubmitRequest.newBuilder()
-            .setAuthor(header.getAuthor())
-            .setApiKey(header.getBySession() ? "" : header.getApiKey())
-            .setByOwner(TimedAuthors.overridesLocks(header))
-            .setAllZonesAllowed(!header.getRestricted())
-            .addZonesAllowed(id.toString())
-            .setIncludePrivate(true)
-            .setBulk(true)
-            .setLive(true);
-    request
-        .getChangesetBuilder()
-        .setRequestId(EditRequest.newId(context.random()))
-        .setComment(header.getComment())
-        .addAllOverride(header.getOverrideList());
-    return TimedRequests.complete(request, id, change, event, changes);
   }
 
   /// Waits for the outcomes, and stops the changes whose steps the leader has rejected.

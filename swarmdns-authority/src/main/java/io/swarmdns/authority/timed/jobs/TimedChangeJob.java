@@ -4,10 +4,9 @@ import io.swarmdns.authority.jobs.GroupEvents;
 import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.jobs.JobScheduler.KeyedJob;
-import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.timed.TimedChange;
 import io.swarmdns.authority.timed.TimedNotes;
-import io.swarmdns.authority.timed.TimedObstacles;
+import io.swarmdns.authority.timed.forecast.StepJudge;
 import io.swarmdns.system.NodeClock;
 import io.swarmdns.system.TaskMonitor;
 import io.swarmdns.zone.name.ZoneId;
@@ -39,7 +38,7 @@ public final class TimedChangeJob implements GroupEvents.Listener {
   private final KeyedJob<ZoneId> job;
 
   /// Has an entry for each led zone with timed changes.
-  private final Map<ZoneId, List<String>> problems = new ConcurrentSkipListMap<>();
+  private final Map<ZoneId, ZoneProblems> problems = new ConcurrentSkipListMap<>();
 
   /// A timed change that has stopped, or that will stop at its next step.
   public record Stop(ZoneId zone, String text) {}
@@ -73,14 +72,14 @@ public final class TimedChangeJob implements GroupEvents.Listener {
   private Duration run(ZoneId id) throws InterruptedException {
     var group = context.ledGroup(id).orElse(null);
     DueSteps due;
-    long nextMillis;
     try (var zone = group == null ? null : group.store().lease(id).orElse(null)) {
       var changes = zone == null ? List.<TimedChange>of() : TimedNotes.changes(zone.get().notes());
       if (group == null || zone == null || changes.isEmpty()) {
         problems.remove(id);
         return JobScheduler.NEVER;
       }
-      problems.put(id, findProblems(group, zone.get(), changes));
+      var known = problems.getOrDefault(id, ZoneProblems.NONE).with(id, changes);
+      problems.put(id, known);
       var running = changes.stream().filter(change -> !change.isStopped()).toList();
       if (running.isEmpty()) {
         return JobScheduler.NEVER;
@@ -90,38 +89,32 @@ public final class TimedChangeJob implements GroupEvents.Listener {
         TaskMonitor.failRun("cannot read the clocks of a majority of the voters");
         return RETRY;
       }
-      nextMillis = running.stream().mapToLong(TimedChange::dueMillis).min().orElseThrow();
-      if (nextMillis > now.getAsLong()) {
-        return Duration.ofMillis(Math.min(nextMillis - now.getAsLong(), WAIT_MAX.toMillis()));
+      var services = group.state().guardServices().orElse(null);
+      if (services == null) {
+        return RETRY; // The node is still starting.
       }
-      due = new DueSteps(context, group, id, now.getAsLong());
+      // The problems are shown to the readers of this zone, so they must not name the records of
+      // other zones.
+      var judge =
+          new StepJudge(group.state(), plan -> services.review(plan, id::equals), now.getAsLong());
+      long nextMillis = running.stream().mapToLong(TimedChange::dueMillis).min().orElseThrow();
+      if (nextMillis > now.getAsLong()) {
+        long startMillis = clock.millis();
+        problems.put(id, known.next(judge, zone.get(), changes));
+        long waitMillis = nextMillis - now.getAsLong() - (clock.millis() - startMillis);
+        return Duration.ofMillis(Math.clamp(waitMillis, 0, WAIT_MAX.toMillis()));
+      }
+      due = new DueSteps(context, group, id, judge);
       due.submit(zone.get(), running);
     }
     return due.await() ? Duration.ZERO : RETRY;
   }
 
-  private List<String> findProblems(
-      GroupContext group, ZoneVersion zone, List<TimedChange> changes) {
-    var obstacles = new TimedObstacles(context.cluster(), zone, group.store().hasher());
-    var found = new ArrayList<String>();
-    for (var change : changes) {
-      var subject = "timed change %s of zone %s".formatted(change.id(), zone.id());
-      if (change.isStopped()) {
-        found.add(subject + " has stopped: " + change.header().getStopReason());
-      } else {
-        obstacles
-            .expected(change)
-            .ifPresent(reason -> found.add(subject + " will stop: " + reason));
-      }
-    }
-    return found;
-  }
-
   public List<Stop> problems() {
     var all = new ArrayList<Stop>();
-    problems.forEach((zone, texts) -> {
+    problems.forEach((zone, known) -> {
       if (context.ledGroup(zone).isPresent()) {
-        texts.forEach(text -> all.add(new Stop(zone, text)));
+        known.texts().forEach(text -> all.add(new Stop(zone, text)));
       }
     });
     return all;

@@ -155,6 +155,7 @@ class PermissionsIT {
             "CreateTimedChange",
             "PlanTimedChange",
             "EndTimedChange",
+            "PlanTimedChangeEnd",
             "Import",
             "MoveZone",
             "ReleaseZone",
