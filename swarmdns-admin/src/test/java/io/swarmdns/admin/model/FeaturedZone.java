@@ -161,14 +161,11 @@ enum FeaturedZone {
 
   /// Adds a temporary record, and a switch of an existing RRset.
   private static void addTimedChanges(Step step, String zone) throws Exception {
-    var owners = TimedOperations.owners(zone);
-    TimedOperations.create(step, zone, owners.getFirst(), "add", 0, 1);
+    var keys = TimedOperations.ownKeys(zone);
+    TimedOperations.create(step, zone, keys.getFirst(), "add", 0, 1);
     TimedOperations.write(
-        step,
-        zone,
-        owners.getLast(),
-        new ModelTimedChange.Data(ModelTimedChange.TTL, Set.of("old")));
-    TimedOperations.create(step, zone, owners.getLast(), "set", 1, 0);
+        step, zone, keys.getLast(), new ModelTimedChange.Data(ModelTimedChange.TTL, Set.of("old")));
+    TimedOperations.create(step, zone, keys.getLast(), "set", 1, 0);
   }
 
   private static void addAutomaticPtrs(Step step) throws Exception {

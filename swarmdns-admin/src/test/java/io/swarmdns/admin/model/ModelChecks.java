@@ -282,6 +282,24 @@ final class ModelChecks {
     return owner.startsWith("timed");
   }
 
+  static ModelRRset read(ModelCluster cluster, String id, RRsetKey key) {
+    var request =
+        ReadZoneRequest.newBuilder().setOrigin(id).setOwner(key.owner()).setType(key.type());
+    var rrsets = cluster.holder().node.admin().readZone(request.build()).next().getRrsetsList();
+    try (var zone = cluster.lease(id)) {
+      return rrsets.isEmpty() ? ModelRRset.NONE : convert(rrsets.getFirst(), zone.get());
+    }
+  }
+
+  static boolean isOverride(ModelCluster cluster, String id, RRsetKey key) {
+    try (var zone = cluster.lease(id)) {
+      return zone.get()
+          .notes()
+          .at(DomainName.parse(key.owner() + "." + Model.origin(id)))
+          .containsKey(NoteKind.OVERRIDE.on(RecordTypes.parse(key.type()).orElseThrow()));
+    }
+  }
+
   private static RRsetKey key(String owner, String type) {
     return new RRsetKey(owner.substring(0, owner.indexOf('.')), type);
   }
@@ -298,7 +316,7 @@ final class ModelChecks {
         rrset.getByUpdate());
   }
 
-  private static Set<String> standard(List<String> records) {
+  static Set<String> standard(List<String> records) {
     return records.stream()
         .map(text -> text.replace(ModelRRset.SPELLED, ModelRRset.STANDARD))
         .collect(Collectors.toSet());

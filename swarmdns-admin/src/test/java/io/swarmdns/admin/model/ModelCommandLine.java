@@ -29,6 +29,7 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
@@ -49,6 +50,8 @@ final class ModelCommandLine implements AutoCloseable {
 
   volatile Caller caller = new Caller.LocalOwner();
 
+  final Map<String, String> environment = new HashMap<>(Map.of("SWARMCTL_TIMEOUT", "2m"));
+
   /// Whether delayed jobs become due while a command runs.
   boolean advancesTime;
 
@@ -57,6 +60,7 @@ final class ModelCommandLine implements AutoCloseable {
   ModelCommandLine(ModelCluster cluster) throws IOException {
     this.cluster = cluster;
     socket = Files.createTempDirectory("ctl").resolve("socket");
+    environment.put("SWARMCTL_SOCKET", socket.toString());
     server =
         NettyServerBuilder.forAddress(UnixDomainSocketAddress.of(socket))
             .channelType(NioServerDomainSocketChannel.class)
@@ -88,7 +92,7 @@ final class ModelCommandLine implements AutoCloseable {
     var context =
         new ProcessContext(
             new Terminal(writer, writer, new BufferedReader(Reader.nullReader()), 0, false, false),
-            Map.of("SWARMCTL_SOCKET", socket.toString(), "SWARMCTL_TIMEOUT", "2m"),
+            environment,
             cluster.directory,
             cluster.directory,
             cluster.directory);

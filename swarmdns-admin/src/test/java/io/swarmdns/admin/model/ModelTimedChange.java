@@ -1,17 +1,20 @@
 package io.swarmdns.admin.model;
 
+import io.swarmdns.admin.model.ModelRRset.RRsetKey;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// A timed change of one TXT RRset.
+/// A timed change of one RRset.
 ///
 /// @param before with `isPartial`, only the removed records
 /// @param after with `isPartial`, only the added records
 /// @param endMillis 0 for a permanent change
+/// @param joinsRecords whether the switch has added the records to lasting ones
 record ModelTimedChange(
-    String owner,
+    RRsetKey key,
     Data before,
     Data after,
     boolean isPartial,
@@ -19,7 +22,8 @@ record ModelTimedChange(
     long endMillis,
     boolean lowersTtl,
     Stage stage,
-    boolean isStopped) {
+    boolean isStopped,
+    boolean joinsRecords) {
 
   static final int TTL = 3_600;
   static final int LOW_TTL = 30;
@@ -97,22 +101,37 @@ record ModelTimedChange(
         : startMillis;
   }
 
-  private Optional<ModelTimedChange> at(Stage next) {
+  private Optional<ModelTimedChange> at(Stage next, boolean joins) {
     return Optional.of(
         new ModelTimedChange(
-            owner, before, after, isPartial, startMillis, endMillis, lowersTtl, next, false));
+            key, before, after, isPartial, startMillis, endMillis, lowersTtl, next, false, joins));
   }
 
   /// Returns the change after it was stopped without a change of the TTL.
   ModelTimedChange held() {
     return new ModelTimedChange(
-        owner, before, after, isPartial, startMillis, endMillis, lowersTtl, stage, true);
+        key,
+        before,
+        after,
+        isPartial,
+        startMillis,
+        endMillis,
+        lowersTtl,
+        stage,
+        true,
+        joinsRecords);
   }
 
   /// Runs the next step, or stops the change.
-  Result step(Data now, long nowMillis) {
+  ///
+  /// @param all the timed changes of the zone
+  Result step(Data now, long nowMillis, Collection<ModelTimedChange> all) {
     if (stage == Stage.STARTED) {
-      return isTemporary() ? revert(now).orElseGet(() -> stop(now)) : restoreTtl(now);
+      boolean isEmptied =
+          joinsRecords && !now.equals(Data.NONE) && now.minus(after).equals(Data.NONE);
+      return isTemporary()
+          ? revert(now).filter(_ -> !isEmptied).orElseGet(() -> stop(now))
+          : restoreTtl(now);
     }
     boolean isLate =
         nowMillis > startMillis + HOUR_MILLIS || (isTemporary() && nowMillis >= endMillis);
@@ -120,12 +139,32 @@ record ModelTimedChange(
       return stop(now);
     }
     if (lowersNext()) {
-      return new Result("lowers", at(Stage.LOWERED), low(now));
+      return new Result("lowers", at(Stage.LOWERED, false), low(now));
     }
     return new Result(
         "switches",
-        at(Stage.STARTED).filter(_ -> isTemporary() || !low(after).equals(after)),
+        at(Stage.STARTED, isPartial && hasLastingRecords(now, all))
+            .filter(_ -> isTemporary() || !low(after).equals(after)),
         isPartial ? now.minus(before).plus(after) : low(after));
+  }
+
+  private boolean hasLastingRecords(Data now, Collection<ModelTimedChange> all) {
+    var lasting = now;
+    for (var other : all) {
+      if (other.key.equals(key) && other.stage == Stage.STARTED && !other.joinsRecords) {
+        lasting = lasting.minus(other.after);
+      }
+    }
+    return !lasting.equals(Data.NONE);
+  }
+
+  /// Returns the records that remain if a file has the given ones.
+  Set<String> afterImport(Set<String> inFile, Set<String> served) {
+    var own = before.plus(after).records;
+    var records = new TreeSet<>(inFile);
+    records.removeIf(record -> !isPartial || own.contains(record));
+    served.stream().filter(record -> !isPartial || own.contains(record)).forEach(records::add);
+    return records;
   }
 
   private boolean maySwitch(Data now) {
@@ -159,10 +198,19 @@ record ModelTimedChange(
         : now;
   }
 
-  private Result stop(Data now) {
+  Result stop(Data now) {
     var stopped =
         new ModelTimedChange(
-            owner, before, after, isPartial, startMillis, endMillis, false, stage, true);
+            key,
+            before,
+            after,
+            isPartial,
+            startMillis,
+            endMillis,
+            false,
+            stage,
+            true,
+            joinsRecords);
     return new Result("stopped", Optional.of(stopped), withOriginalTtl(now));
   }
 

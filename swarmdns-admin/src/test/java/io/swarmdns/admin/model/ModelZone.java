@@ -74,6 +74,10 @@ final class ModelZone {
     ptrSources = other.ptrSources;
   }
 
+  List<ModelTimedChange> timedChanges(RRsetKey key) {
+    return timed.values().stream().filter(change -> change.key().equals(key)).toList();
+  }
+
   ModelRRset get(RRsetKey key) {
     return rrsets.getOrDefault(key, ModelRRset.NONE);
   }

@@ -165,6 +165,8 @@ final class RecordOperations {
     step.skipIf(
         (to.equals(Model.TARGET) && step.model.source(id, from).isPresent())
             || step.model.inheritsUnresolvedAlias(id));
+    step.mustRefuseIf(
+        step.model.zone(id).timed.values().stream().anyMatch(it -> it.key().owner().equals(from)));
     var operations =
         new ArrayList<>(List.of("remove_name: '%s' move_notes_to: '%s'".formatted(from, to)));
     for (var key : keysAt(id, from)) {

@@ -219,12 +219,13 @@ final class Step {
     return submit(id, () -> send(id, edit));
   }
 
-  private EditProgress send(String id, String edit) {
+  private EditProgress send(String id, String edit) throws InterruptedException {
     var request = EditRequest.newBuilder().setReportWarnings(true);
     request
         .getChangesetBuilder()
         .setRequestId(at.requestId())
         .addZones(parse(ZoneEdit.class, edit).toBuilder().setOrigin(id));
+    cluster.runJobs(); // A job would otherwise commit between the preview and the change.
     preview = all(at.admin().planEdit(request.build()));
     if (edit.startsWith("operations") || edit.startsWith("roll_back") || edit.startsWith("undo")) {
       predict(id, preview);

@@ -6,92 +6,24 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.proto.EditRequest;
-import io.swarmdns.proto.ListTimedChangesRequest;
 import io.swarmdns.proto.NotedRRset;
 import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.proto.Setting;
-import io.swarmdns.proto.TimedChangeInfo;
 import io.swarmdns.proto.TimedEditRequest;
 import java.nio.file.Files;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
 /// The rules of timed changes that [LifeCycleModelTest] does not predict, through `swarmctl`.
 @Tag("slow")
-class TimedChangesTest extends SettingsFilesFixture {
-  private static final String RECORDS = "www 3600 A 192.0.2.1\n@ 3600 TXT spf\n";
-
-  @BeforeEach
-  void createZone() throws Exception {
-    zone("a.test", RECORDS);
-    settings("");
-    apply(0);
-  }
-
-  private Instant now() {
-    return cluster.holder().node.context.clock().instant();
-  }
-
-  private String in(int minutes) {
-    return now().plus(Duration.ofMinutes(minutes)).truncatedTo(ChronoUnit.SECONDS).toString();
-  }
-
-  private void pass(int minutes) throws InterruptedException {
-    cluster.advanceTo(now().plus(Duration.ofMinutes(minutes)).toEpochMilli());
-    cluster.settle("");
-  }
-
-  /// Creates a timed change, and returns its ID.
-  private String timed(String line) throws Exception {
-    return ctl(0, line)
-        .replaceFirst("(?s).*to cancel it: swarmctl change cancel \\S+ (\\w+).*", "$1");
-  }
-
-  private String answer(String name, int type) throws Exception {
-    return answer(name, type, Model.Client.OUTSIDE);
-  }
-
-  private String answer(String name, int type, Model.Client client) throws Exception {
-    return cluster.holder().query(name, type, client).getSection(Section.ANSWER).stream()
-        .map(record -> record.getTTL() + " " + record.rdataToString().replace("\"", ""))
-        .sorted()
-        .collect(Collectors.joining(", "));
-  }
-
-  private String www() throws Exception {
-    return answer("www.a.test.", Type.A);
-  }
-
-  private List<TimedChangeInfo> changes() {
-    var all = new ArrayList<TimedChangeInfo>();
-    cluster
-        .holder()
-        .node
-        .admin()
-        .listTimedChanges(ListTimedChangesRequest.getDefaultInstance())
-        .forEachRemaining(list -> all.addAll(list.getChangesList()));
-    return all;
-  }
-
-  private void assertStopped(String reason) {
-    var change = changes().getFirst();
-    assertEquals(TimedChangeInfo.State.STOPPED, change.getState());
-    assertMentions(change.getProblem(), reason);
-  }
-
+class TimedChangesTest extends TimedChangesFixture {
   @Test
   void aMoveLowersTheTtlEarlyEnoughAndRestoresIt() throws Exception {
     var line = "record set a.test www A 192.0.2.9 --lower-ttl 60 -m move --at " + in(120);
@@ -126,7 +58,7 @@ class TimedChangesTest extends SettingsFilesFixture {
 
     timed("record set a.test www A 192.0.2.9 --for 10m");
     assertMentions(ctl(0, "record set a.test www A 192.0.2.9"), "swarmctl change confirm");
-    assertMentions(ctl(0, "record delete a.test www --dry-run"), "will now stop");
+    assertMentions(ctl(0, "record delete a.test www --dry-run"), "will stop");
   }
 
   @Test
@@ -261,15 +193,21 @@ class TimedChangesTest extends SettingsFilesFixture {
     Files.writeString(home.resolve("move"), "set www A 192.0.2.9\nset @ TXT new");
     timed("record batch a.test ~/move --at " + in(120));
     assertMentions(diff(0), "this also applies to");
-    for (var mistake : List.of("www 300 A 192.0.2.9", "www 3600 A 192.0.2.8", "")) {
+    for (var mistake : List.of("www 300 A 192.0.2.9", "www 3600 A 192.0.2.8")) {
       zone("a.test", mistake + "\n@ 3600 TXT new");
       assertMentions(apply(6), "other records or TTL are not imported");
       assertEquals("3600 192.0.2.1", www());
     }
 
+    zone("a.test", "@ 3600 TXT new");
+    assertMentions(apply(0), "new records are not in the file");
     ctl(0, "record set a.test www A 192.0.2.8");
     zone("a.test", "www 3600 A 192.0.2.9\n@ 3600 TXT new");
-    assertMentions(apply(0), "the file's data applies now");
+    apply(6);
+    pass(121);
+    assertStopped("changed in the meantime");
+    apply(6);
+    assertEquals("3600 192.0.2.8", www());
   }
 
   @Test
@@ -296,7 +234,7 @@ class TimedChangesTest extends SettingsFilesFixture {
 
     var id = timed("record set a.test www A 192.0.2.9 --for 10m");
     ctl(0, "record lock a.test www A");
-    assertMentions(ctl(0, "change list a.test"), "will stop: www.a.test. A is locked");
+    assertMentions(ctl(0, "change list a.test"), "will stop: guard locked");
     pass(11);
     assertStopped("guard locked");
     ctl(3, "change cancel a.test " + id);
@@ -595,7 +533,7 @@ class TimedChangesTest extends SettingsFilesFixture {
   void aDeletedRecordDoesNotReturnToAReplacedRRset() throws Exception {
     ctl(0, "record add a.test www A 192.0.2.2");
     timed("record delete a.test www A 192.0.2.2 --for 10m");
-    assertMentions(ctl(0, "record set a.test www A 198.51.100.7"), "will now stop");
+    assertMentions(ctl(0, "record set a.test www A 198.51.100.7"), "will stop");
     pass(11);
     assertEquals("3600 198.51.100.7", www());
     assertStopped("changed in the meantime");

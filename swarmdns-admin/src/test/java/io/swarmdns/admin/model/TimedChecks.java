@@ -3,10 +3,12 @@ package io.swarmdns.admin.model;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.admin.model.ModelRRset.RRsetKey;
 import io.swarmdns.admin.model.ModelTimedChange.Data;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.ListTimedChangesRequest;
 import io.swarmdns.proto.ReadZoneRequest;
+import io.swarmdns.proto.TimedChangeInfo;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NoteKind;
 import java.util.ArrayList;
@@ -21,6 +23,7 @@ final class TimedChecks {
   private static final Set<ModelOperation> IMPORTS =
       Set.of(
           ModelOperation.IMPORT_FILE,
+          ModelOperation.SET_TTLS,
           ModelOperation.EXPORT_AND_IMPORT,
           ModelOperation.IMPORT_VIEW,
           ModelOperation.CONVERT_TO_OVERLAY);
@@ -29,8 +32,8 @@ final class TimedChecks {
 
   private final ModelCluster cluster;
 
-  /// The records after the previous operation, by zone and owner.
-  private final Map<String, Map<String, Data>> records = new HashMap<>();
+  /// The records at the own names of timed changes after the previous operation, by zone.
+  private final Map<String, Map<RRsetKey, Data>> records = new HashMap<>();
 
   /// The request that has made each step. A restore can remove it from the history.
   private final Map<String, Object> requests = new HashMap<>();
@@ -39,8 +42,9 @@ final class TimedChecks {
     this.cluster = cluster;
   }
 
-  static Data read(ModelCluster cluster, String id, String owner) {
-    var request = ReadZoneRequest.newBuilder().setOrigin(id).setOwner(owner).setType("TXT");
+  static Data read(ModelCluster cluster, String id, RRsetKey key) {
+    var request =
+        ReadZoneRequest.newBuilder().setOrigin(id).setOwner(key.owner()).setType(key.type());
     var rrsets =
         cluster
             .holder()
@@ -52,13 +56,26 @@ final class TimedChecks {
     return rrsets.isEmpty()
         ? Data.NONE
         : new Data(
-            rrsets.getFirst().getTtlSeconds(), Set.copyOf(rrsets.getFirst().getRecordsList()));
+            rrsets.getFirst().getTtlSeconds(),
+            ModelChecks.standard(rrsets.getFirst().getRecordsList()));
   }
 
-  static Map<String, Data> read(ModelCluster cluster, String id) {
-    var all = new TreeMap<String, Data>();
-    TimedOperations.owners(id).forEach(owner -> all.put(owner, read(cluster, id, owner)));
+  private static Map<RRsetKey, Data> read(ModelCluster cluster, String id) {
+    var all = new TreeMap<RRsetKey, Data>();
+    TimedOperations.ownKeys(id).forEach(key -> all.put(key, read(cluster, id, key)));
     return all;
+  }
+
+  static List<TimedChangeInfo> list(ModelCluster cluster) {
+    return Step.all(
+            cluster
+                .node("n1")
+                .node
+                .admin()
+                .listTimedChanges(ListTimedChangesRequest.getDefaultInstance()))
+        .stream()
+        .flatMap(list -> list.getChangesList().stream())
+        .toList();
   }
 
   /// Returns the ID and the event of each edit of a timed change in a zone's history.
@@ -94,13 +111,14 @@ final class TimedChecks {
     }
     model.zones.forEach((id, zone) -> {
       for (var change : zone.timed.values()) {
-        var before = records.get(id).get(change.owner());
-        var now = read(cluster, id, change.owner());
-        if (change.isInEffect() && change.isPartial()) {
-          var own = change.before().plus(change.after());
-          assertEquals(own.minus(before), own.minus(now), "the records of " + change);
-        } else if (!change.isStopped() && !change.isPartial() && before.equals(change.expected())) {
-          assertEquals(before, now, "the records of " + change);
+        var before = records.get(id).get(change.key());
+        if (before != null) { // The model itself predicts the other RRsets.
+          var now = read(cluster, id, change.key());
+          assertEquals(
+              change.afterImport(now.records(), before.records()),
+              now.records(),
+              "the records of " + change);
+          assertTrue(change.isPartial() || before.equals(now), "the TTL of " + change);
         }
       }
     });
@@ -116,15 +134,8 @@ final class TimedChecks {
       zone.timed.forEach((changeId, change) -> expected.put(id + " " + changeId, change.state()));
     });
     var actual = new TreeMap<String, String>();
-    cluster
-        .node("n1")
-        .node
-        .admin()
-        .listTimedChanges(ListTimedChangesRequest.getDefaultInstance())
-        .forEachRemaining(list ->
-            list.getChangesList()
-                .forEach(
-                    it -> actual.put(it.getOrigin() + " " + it.getId(), it.getState().name())));
+    list(cluster)
+        .forEach(it -> actual.put(it.getOrigin() + " " + it.getId(), it.getState().name()));
     assertEquals(expected, actual, "the timed changes");
     checkProblems(expected);
     countDeletions(model);

@@ -6,27 +6,34 @@ import static io.swarmdns.admin.model.ModelTimedChange.LOW_TTL;
 import static io.swarmdns.admin.model.ModelTimedChange.TTL;
 import static io.swarmdns.admin.model.Step.all;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.admin.model.ModelRRset.RRsetKey;
 import io.swarmdns.admin.model.ModelTimedChange.Data;
 import io.swarmdns.admin.model.ModelTimedChange.Stage;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.EndTimedChangeRequest;
 import io.swarmdns.proto.Operation;
+import io.swarmdns.proto.Refused;
+import io.swarmdns.proto.TimedChangeInfo;
 import io.swarmdns.proto.TimedEditRequest;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /// The operations on timed changes, and the passage of time.
 ///
-/// Timed changes have their own owner names, whose records are read from the cluster before each
-/// operation, so imports, rollbacks and restores need not predict them. All steps are due around
-/// the full hours of a run, and the clock rests a minute after such an hour.
+/// Timed changes use the RRsets of all other operations, whose TTL is always 60. Two further names
+/// have a TTL that can be lowered; their records are read from the cluster before each operation.
+/// All steps are due around the full hours of a run, and the clock rests a minute after such an
+/// hour.
 final class TimedOperations {
   private static final List<String> TEXTS = List.of("\"x\"", "\"y\"", "\"z\"");
 
@@ -35,26 +42,37 @@ final class TimedOperations {
 
   private TimedOperations() {}
 
-  /// An overlay inherits the names of its base zone.
-  static List<String> owners(String id) {
-    return id.equals(Model.IN_VIEW) ? List.of("timed3", "timed4") : List.of("timed1", "timed2");
+  /// Returns the RRsets that only these operations use. An overlay inherits the names of its base
+  /// zone.
+  static List<RRsetKey> ownKeys(String id) {
+    var owners =
+        id.equals(Model.IN_VIEW) ? List.of("timed3", "timed4") : List.of("timed1", "timed2");
+    return owners.stream().map(owner -> new RRsetKey(owner, "TXT")).toList();
+  }
+
+  private static boolean isShared(String id, RRsetKey key) {
+    return !ownKeys(id).contains(key);
   }
 
   static void create(Step step) throws Exception {
     var id = step.zoneToEdit(_ -> true);
-    var owner = step.pick(owners(id));
-    if (!step.mustBeRefused()
-        && TimedChecks.read(step.cluster, id, owner).equals(Data.NONE)
+    var key = step.oneIn(3) ? step.pick(ownKeys(id)) : RecordOperations.key(step, id, _ -> true);
+    if (!isShared(id, key)
+        && !step.mustBeRefused()
+        && TimedChecks.read(step.cluster, id, key).equals(Data.NONE)
         && step.oneIn(2)) {
-      write(step, id, owner, new Data(TTL, step.some(TEXTS)));
+      write(step, id, key, new Data(TTL, step.some(TEXTS)));
       step.mayGiveUp = false;
     }
     boolean isScheduled = !step.oneIn(3);
     create(
         step,
         id,
-        owner,
-        step.pick(List.of("set", "add", "add", "remove_records")),
+        key,
+        step.pick(
+            key.isSource()
+                ? List.of("set", "remove_records")
+                : List.of("set", "add", "add", "remove_records")),
         isScheduled ? 1 + step.random.nextInt(3) : 0,
         !isScheduled || step.oneIn(3) ? 1 + step.random.nextInt(2) : 0);
   }
@@ -62,26 +80,36 @@ final class TimedOperations {
   /// @param startHours 0 to start at once
   /// @param periodHours 0 for a permanent change
   static void create(
-      Step step, String id, String owner, String verb, int startHours, int periodHours)
+      Step step, String id, RRsetKey key, String verb, int startHours, int periodHours)
       throws Exception {
-    var now = TimedChecks.read(step.cluster, id, owner);
+    var zone = step.model.zone(id);
+    var now = TimedChecks.read(step.cluster, id, key);
+    boolean isShared = isShared(id, key);
     var given =
-        new Data(now.equals(Data.NONE) || verb.equals("set") ? TTL : now.ttl(), step.some(TEXTS));
+        isShared
+            ? new Data(60, step.records(key))
+            : new Data(
+                now.equals(Data.NONE) || verb.equals("set") ? TTL : now.ttl(), step.some(TEXTS));
     var next =
         switch (verb) {
           case "set" -> given;
           case "add" -> now.plus(given);
           default -> now.minus(given);
         };
-    boolean lowersTtl = startHours > 0 && step.oneIn(2);
+    boolean lowersTtl = !isShared && startHours > 0 && step.oneIn(2);
+    boolean isInherited =
+        isShared && zone.isOverlay && !zone.rrsets.containsKey(key) && !now.equals(Data.NONE);
     boolean isPartial =
-        !lowersTtl && (verb.equals("add") || (!verb.equals("set") && periodHours == 0));
+        !lowersTtl
+            && !isInherited
+            && !key.isSource()
+            && (verb.equals("add") || (!verb.equals("set") && periodHours == 0));
     long nowMillis = step.at.context.clock().millis();
     long startMillis = startHours == 0 ? nowMillis : step.cluster.hour(startHours);
     long endMillis = periodHours == 0 ? 0 : step.cluster.hour(startHours + periodHours);
     var change =
         new ModelTimedChange(
-            owner,
+            key,
             isPartial ? now.minus(next) : now,
             isPartial ? next.minus(now) : next,
             isPartial,
@@ -89,17 +117,17 @@ final class TimedOperations {
             endMillis,
             lowersTtl,
             Stage.WAITING,
+            false,
             false);
-    var zone = step.model.zone(id);
     boolean skipsRecords =
         isPartial && !change.before().plus(change.after()).records().equals(given.records());
     boolean isRefused =
         step.mustBeRefused()
             || next.equals(now)
             || zone.timed.values().stream()
-                .anyMatch(it -> conflict(it, change) || (skipsRecords && it.owner().equals(owner)));
+                .anyMatch(it -> conflict(it, change) || (skipsRecords && it.key().equals(key)));
 
-    var request = TimedEditRequest.newBuilder().setEdit(request(step, id, verb, owner, given));
+    var request = TimedEditRequest.newBuilder().setEdit(request(step, id, verb, key, given));
     if (startHours > 0) {
       request.getTimingBuilder().setAtMillis(startMillis);
     }
@@ -110,44 +138,59 @@ final class TimedOperations {
       request.getTimingBuilder().setLowerTtlSeconds(LOW_TTL);
     }
     step.note(id + " " + verb + " " + change);
+    step.cluster.runJobs();
     var comparison =
         PreviewComparison.send(
             () -> all(step.at.admin().planTimedChange(request.build())),
             () -> all(step.at.admin().createTimedChange(request.build())));
     var replies = comparison.replies();
-    assertEquals(isRefused, comparison.checkedOutcome().hasRefused(), replies::toString);
-    if (isRefused) {
+    var outcome = comparison.checkedOutcome();
+    // The model's other operations predict the guards and the conflicts with source records.
+    boolean mayBeRefused =
+        isShared
+            && (outcome.getRefused().getKind() == Refused.Kind.GUARDED
+                || hasSource(step.model, id, key));
+    if (outcome.hasRefused()) {
+      assertTrue(isRefused || mayBeRefused, replies::toString);
       step.note("(refused)");
       step.skipIf(step.mayGiveUp);
       return;
     }
+    assertFalse(isRefused, replies::toString);
     var first =
         change.dueMillis() <= nowMillis
-            ? Optional.of(change.step(now, nowMillis))
+            ? Optional.of(change.step(now, nowMillis, zone.timed.values()))
             : Optional.<ModelTimedChange.Result>empty();
     var created = replies.stream().filter(EditProgress::hasTimedChange).findFirst().orElseThrow();
     zone.timed.put(
         created.getTimedChange().getId(),
         first.flatMap(ModelTimedChange.Result::change).orElse(change));
-    expect(step, id, owner, first.map(ModelTimedChange.Result::data).orElse(now));
+    expect(step, id, key, first.map(ModelTimedChange.Result::data).orElse(now));
+  }
+
+  private static boolean hasSource(Model model, String id, RRsetKey key) {
+    return key.isSource()
+        || model.source(id, key.owner()).isPresent()
+        || model.hasUnresolvedAlias(id)
+        || model.hasHiddenPtrSource(id);
   }
 
   private static boolean conflict(ModelTimedChange one, ModelTimedChange other) {
     var own = one.before().plus(one.after());
-    return one.owner().equals(other.owner())
+    return one.key().equals(other.key())
         && !(one.isPartial()
             && other.isPartial()
             && own.minus(other.before().plus(other.after())).equals(own));
   }
 
   /// The model does not predict the guard mass-deletion for these names.
-  private static EditRequest request(Step step, String id, String verb, String owner, Data data) {
+  private static EditRequest request(Step step, String id, String verb, RRsetKey key, Data data) {
     var request = EditRequest.newBuilder().setReportWarnings(true);
     var operation =
         data.equals(Data.NONE)
-            ? "remove_name: '" + owner + "'"
-            : "%s {owner: '%s' type: 'TXT' ttl_seconds: %d records: %s}"
-                .formatted(verb, owner, data.ttl(), Step.list(data.records()));
+            ? "remove_name: '" + key.owner() + "'"
+            : "%s {owner: '%s' type: '%s' ttl_seconds: %d records: %s}"
+                .formatted(verb, key.owner(), key.type(), data.ttl(), Step.list(data.records()));
     request
         .getChangesetBuilder()
         .setRequestId(step.at.requestId())
@@ -159,30 +202,56 @@ final class TimedOperations {
     return request.build();
   }
 
-  private static void expect(Step step, String id, String owner, Data data) {
-    assertEquals(data, TimedChecks.read(step.cluster, id, owner), owner + " in " + id);
+  /// Checks the records of an RRset, and takes their notes into the model.
+  private static void expect(Step step, String id, RRsetKey key, Data data) {
+    var zone = step.model.zone(id);
+    if (!isShared(id, key)) {
+      assertEquals(data, TimedChecks.read(step.cluster, id, key), key + " in " + id);
+      return;
+    }
+    var old = step.model.get(id, key);
+    if (zone.isOverlay && !ModelChecks.isOverride(step.cluster, id, key)) {
+      zone.rrsets.remove(key);
+      return;
+    }
+    var actual = ModelChecks.read(step.cluster, id, key);
+    var next =
+        new ModelRRset(
+            data.records(),
+            old.disabled(),
+            actual.comments(),
+            old.isSpelled(),
+            actual.isRestricted(),
+            actual.byUpdate());
+    if (zone.isOverlay || !next.equals(ModelRRset.NONE)) {
+      zone.rrsets.put(key, next);
+    } else {
+      zone.rrsets.remove(key);
+    }
+    step.model.guardedDeletions += old.exists() && !next.exists() ? 1 : 0;
   }
 
-  /// Writes to a name of timed changes, as a second writer does.
+  /// Writes to an own name of timed changes, as a second writer does.
   static void overwrite(Step step) throws Exception {
     var id = step.zone(zone -> !zone.isSecondary);
-    var owner = step.pick(owners(id));
-    int ttl = step.oneIn(2) ? TimedChecks.read(step.cluster, id, owner).ttl() : TTL;
+    var key = step.pick(ownKeys(id));
+    int ttl = step.oneIn(2) ? TimedChecks.read(step.cluster, id, key).ttl() : TTL;
     write(
         step,
         id,
-        owner,
+        key,
         step.oneIn(4) ? Data.NONE : new Data(Math.max(LOW_TTL, ttl), step.some(TEXTS)));
   }
 
-  static void write(Step step, String id, String owner, Data data) throws Exception {
-    step.note(id + " " + owner + " " + data);
+  static void write(Step step, String id, RRsetKey key, Data data) throws Exception {
+    step.note(id + " " + key + " " + data);
+    step.cluster.runJobs();
     var outcome =
-        PreviewComparison.sendEdit(step.at, request(step, id, "set", owner, data)).checkedOutcome();
+        PreviewComparison.sendEdit(step.at, request(step, id, "set", key, data)).checkedOutcome();
     assertEquals(EditProgress.ProgressCase.COMMITTED, outcome.getProgressCase(), outcome::toString);
   }
 
-  static void end(Step step) {
+  static void end(Step step) throws Exception {
     var id = step.zone(zone -> !zone.timed.isEmpty());
     var changes = step.model.zone(id).timed;
     var byStart =
@@ -190,7 +259,7 @@ final class TimedOperations {
     step.skipIf(!end(step, id, step.pick(byStart.toList()), step.oneIn(2) ? "CONFIRM" : "CANCEL"));
   }
 
-  static void endAll(Step step, String id) {
+  static void endAll(Step step, String id) throws Exception {
     for (var change : Map.copyOf(step.model.zone(id).timed).entrySet()) {
       end(
           step,
@@ -201,9 +270,10 @@ final class TimedOperations {
   }
 
   /// Returns false if the request was refused.
-  private static boolean end(Step step, String id, String changeId, String action) {
+  private static boolean end(Step step, String id, String changeId, String action)
+      throws Exception {
     var change = step.model.zone(id).timed.remove(changeId);
-    var now = TimedChecks.read(step.cluster, id, change.owner());
+    var now = TimedChecks.read(step.cluster, id, change.key());
     var expected = Optional.of(change.withOriginalTtl(now));
     if (change.stage() != Stage.STARTED && action.equals("CONFIRM")) {
       expected = Optional.empty();
@@ -217,10 +287,22 @@ final class TimedOperations {
             "origin: '%s' id: '%s' action: %s".formatted(id, changeId, action))
             .toBuilder();
     request.getEditBuilder().getChangesetBuilder().setRequestId(step.at.requestId());
-    var outcome = all(step.at.admin().endTimedChange(request.build())).getLast();
-    assertEquals(expected.isPresent(), outcome.hasCommitted(), outcome::toString);
-    expect(step, id, change.owner(), expected.orElse(now));
-    return expected.isPresent();
+    step.cluster.runJobs();
+    var outcome =
+        PreviewComparison.send(
+                () -> all(step.at.admin().planTimedChangeEnd(request.build())),
+                () -> all(step.at.admin().endTimedChange(request.build())))
+            .checkedOutcome();
+    if (!outcome.hasCommitted()) {
+      boolean mayBeRefused =
+          outcome.getRefused().getKind() == Refused.Kind.GUARDED
+              || hasSource(step.model, id, change.key());
+      assertTrue(
+          expected.isEmpty() || (isShared(id, change.key()) && mayBeRefused), outcome::toString);
+      return false;
+    }
+    expect(step, id, change.key(), expected.orElseThrow());
+    return true;
   }
 
   /// Lets an hour pass, or sometimes two at once, as during an outage.
@@ -229,36 +311,69 @@ final class TimedOperations {
     step.note(hours + " h");
     long nowMillis = step.cluster.hour(hours) + ModelCluster.REST_MILLIS;
     step.skipIf(nowMillis > System.currentTimeMillis() + HOURS_MAX * HOUR_MILLIS);
-    var data = new TreeMap<String, Map<String, Data>>();
-    var events = new TreeMap<String, List<String>>();
+    var data = new TreeMap<String, Map<RRsetKey, Data>>();
+    var eventCounts = new TreeMap<String, Integer>();
     for (var zone : step.model.zones.entrySet()) {
       var id = zone.getKey();
-      data.put(id, TimedChecks.read(step.cluster, id));
-      events.put(id, new ArrayList<>(TimedChecks.events(step.cluster, id)));
-      runDueSteps(zone.getValue(), data.get(id), events.get(id), nowMillis);
+      var rrsets = new TreeMap<RRsetKey, Data>();
+      zone.getValue()
+          .timed
+          .values()
+          .forEach(it -> rrsets.put(it.key(), TimedChecks.read(step.cluster, id, it.key())));
+      data.put(id, rrsets);
+      eventCounts.put(id, TimedChecks.events(step.cluster, id).size());
     }
+    var announced =
+        TimedChecks.list(step.cluster).stream()
+            .filter(it -> !it.getProblem().isEmpty())
+            .map(TimedChangeInfo::getId)
+            .collect(Collectors.toSet());
     step.cluster.advanceTo(nowMillis);
     step.cluster.settle(step.model.downTarget);
     for (var id : step.model.zones.keySet()) {
-      assertEquals(data.get(id), TimedChecks.read(step.cluster, id), "the timed records of " + id);
-      assertEquals(
-          events.get(id).stream().sorted().toList(),
-          TimedChecks.events(step.cluster, id).stream().sorted().toList(),
-          "the steps in the history of " + id);
+      var events = TimedChecks.events(step.cluster, id).reversed();
+      var changed = new TreeSet<RRsetKey>();
+      for (var event : events.subList(eventCounts.get(id), events.size())) {
+        changed.add(replay(step, id, event, data.get(id), nowMillis, announced));
+      }
+      changed.forEach(key -> expect(step, id, key, data.get(id).get(key)));
+      for (var change : step.model.zone(id).timed.values()) {
+        assertTrue(
+            change.isStopped() || change.dueMillis() > nowMillis, () -> "overdue: " + change);
+      }
     }
   }
 
-  /// Changes that share an RRset have no record in common, so their order does not matter.
-  private static void runDueSteps(
-      ModelZone zone, Map<String, Data> data, List<String> events, long nowMillis) {
-    for (var id : Set.copyOf(zone.timed.keySet())) {
-      var change = zone.timed.get(id);
-      while (change != null && !change.isStopped() && change.dueMillis() <= nowMillis) {
-        var result = change.step(data.get(change.owner()), nowMillis);
-        data.put(change.owner(), result.data());
-        events.add(id + " " + result.event());
-        change = zone.timed.compute(id, (_, _) -> result.change().orElse(null));
-      }
-    }
+  /// Runs the step that the cluster has recorded, and returns its RRset. A step of a shared RRset
+  /// may also stop for a reason that was announced, such as a guard.
+  private static RRsetKey replay(
+      Step step,
+      String id,
+      String event,
+      Map<RRsetKey, Data> data,
+      long nowMillis,
+      Set<String> announced) {
+    var changes = step.model.zone(id).timed;
+    var changeId = event.split(" ", -1)[0];
+    var change = changes.get(changeId);
+    step.note(id + " " + event);
+    assertTrue(!change.isStopped() && change.dueMillis() <= nowMillis, () -> "not due: " + change);
+    var now = data.get(change.key());
+    // An overlay may have inherited other records in the same round.
+    boolean mayStop =
+        announced.contains(changeId)
+            || step.model.hasUnresolvedAlias(id)
+            || step.model.zone(id).isOverlay;
+    var result =
+        event.endsWith("stopped") && isShared(id, change.key()) && mayStop
+            ? change.stop(now)
+            : change.step(now, nowMillis, changes.values());
+    assertEquals(
+        changeId + " " + result.event(),
+        event,
+        () -> change + " " + TimedChecks.list(step.cluster));
+    data.put(change.key(), result.data());
+    changes.compute(changeId, (_, _) -> result.change().orElse(null));
+    return change.key();
   }
 }

@@ -25,6 +25,7 @@ import io.swarmdns.zone.text.RecordTypes;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
@@ -97,16 +98,24 @@ final class ZoneOperations {
     }
   }
 
-  /// An import keeps the notes, and the RRsets of UPDATE clients.
+  /// An import keeps the notes, the RRsets of UPDATE clients, and the records of timed changes.
   static void importFile(Step step) throws Exception {
     var id = step.zoneToEdit(_ -> true);
     var file = file(step, id, _ -> true);
     step.note(id);
+    var declared = new TreeMap<RRsetKey, ModelRRset>();
     for (var key : Model.keys(id)) {
       var old = step.before.get(id, key);
       var records = file.get(key).records();
+      var timed = step.model.zone(id).timedChanges(key);
+      for (var change : timed) {
+        declared.put(key, file.get(key));
+        records = old.byUpdate() ? old.records() : change.afterImport(records, old.records());
+      }
       var alias = new RRsetKey(key.owner(), "ALIAS");
-      if (old.byUpdate() && !old.exists()) {
+      if (!timed.isEmpty() && records.equals(old.records())) {
+        file.rrsets.put(key, old);
+      } else if (old.byUpdate() && !old.exists()) {
         file.rrsets.put(key, old); // A disabled dynamic RRset stays beside any source record.
       } else if (old.byUpdate()
           && key.type().equals("A")
@@ -134,6 +143,8 @@ final class ZoneOperations {
     if (step.model.zone(id).isOverlay) {
       step.model.keepAliasesWithAddresses(file);
     }
+    step.mustRefuseIf(!declared.isEmpty() && file.hasConflict());
+    file.rrsets.putAll(declared);
     var text = text(step, file, 1);
     step.submit(
         id,

@@ -127,7 +127,7 @@ class TimedChangesIT {
   }
 
   private void aStoppedChangeIsAProblem(TestCluster cluster, Operator owner) throws Exception {
-    owner.run("record set timed.test early A 192.0.2.4", "will now stop");
+    owner.run("record set timed.test early A 192.0.2.4", "will stop");
     var node = nodes.getLast();
     cluster.await(
         "the problem", () -> isRaised("timed-change", node.ctl("status", "-o", "json").text()));
