@@ -81,7 +81,11 @@ class TimedChangesIT {
         var id =
             api.expect(201, "POST timed-changes" + body).replaceFirst(".*'id':'(\\w+)'.*", "$1");
         assertTrue(api.expect(200, "GET zones/timed.test./timed-changes").contains(id));
+        var extension = "POST zones/timed.test./timed-changes/" + id + "/extend";
+        api.expect(400, extension);
+        assertTrue(api.expect(200, extension + "?seconds=60").contains("'REVERT'"));
         var path = "POST zones/timed.test./timed-changes/" + id + "/" + action;
+        assertTrue(api.expect(200, path + "?dry_run").contains("'summary'"));
         assertFalse(api.expect(200, path).contains("timed_change"));
         assertEquals(action.equals("confirm"), node.answers(WWW, "192.0.2.9"));
         api.expect(404, path);
