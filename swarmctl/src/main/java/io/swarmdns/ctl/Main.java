@@ -84,7 +84,7 @@ import picocli.CommandLine.Mixin;
       "Exit codes: 0 done; 1 failed, or not confirmed; 2 usage error; 3 rejected by"
           + " the cluster; 4 the cluster is unreachable or has no leader, or the outcome of"
           + " the change is unknown; 5 committed, but not yet served by every live node;"
-          + " 6 the cluster differs from the files of diff or apply.",
+          + " 6 the cluster differs from the files of diff, apply or an import.",
       "For help on a command, run: swarmctl COMMAND --help"
     })
 public final class Main extends CommandGroup implements RootCommand {
