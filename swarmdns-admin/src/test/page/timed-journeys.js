@@ -6,7 +6,7 @@ import { api, click, confirm, dns, look, page, see, visit, ZONE } from "./harnes
 
 const list = () => page.getByRole("region", { name: "Timed changes" });
 
-test("a temporary deletion is listed, and can be reverted at once", async () => {
+test("a temporary deletion is listed, and can be extended or reverted at once", async () => {
   await api("POST", "zones", { name: "timed.example.", kind: "Native", zone: `${ZONE}\nvpn 3600 A 192.0.2.7\n` });
   await visit("zone?name=timed.example");
   await click(/^Delete vpn A /);
@@ -17,7 +17,13 @@ test("a temporary deletion is listed, and can be reverted at once", async () => 
   await confirm("Commit");
   await see("temporary by", list());
   await assert.rejects(dns.resolve4("vpn.timed.example"));
+  await click(/^Extend change /);
+  await page.getByLabel("Extend by").fill("3d");
+  await confirm("Extend");
+  const [{ timetable }] = (await api("GET", "zones/timed.example./timed-changes")).changes;
+  assert.ok(Number(timetable.at(-1).time_millis) > Date.now() + 3 * 86_400_000);
   await click(/^Cancel change /);
+  await see("192.0.2.7", page.getByRole("dialog"));
   await confirm("Revert now");
   await list().waitFor({ state: "detached" });
   assert.deepEqual(await dns.resolve4("vpn.timed.example"), ["192.0.2.7"]);

@@ -3,7 +3,7 @@
 import { convert, get, query, send, zonePath } from "./api.js";
 import { button, dialog, field, h, update } from "./dom.js";
 import { effectFields, overrides } from "./guards.js";
-import { difference } from "./review.js";
+import { difference, preview } from "./review.js";
 import { localInput, moment, relative, sentence, when } from "./words.js";
 
 /**
@@ -35,15 +35,21 @@ function localMillis(text) {
   return date.getTime();
 }
 
+/** @param {string} ttl */
+const seconds = async (ttl) => (ttl.trim() ? (await convert({ ttl })).ttl : undefined);
+
+/** @param {string} period */
+function periodSeconds(period) {
+  if (/^\d+M?$/.test(period.trim())) throw new Error("Give the period a unit: s, m for minutes, h or d.");
+  return seconds(period);
+}
+
 /** @param {Record<string, string>} values */
 async function timingOf({ at, period, lowered }) {
-  /** @param {string} ttl */
-  const seconds = async (ttl) => (ttl.trim() ? (await convert({ ttl })).ttl : undefined);
   if (!at && !period.trim()) throw new Error("Enter a time, a period or both.");
-  if (/^\d+M?$/.test(period.trim())) throw new Error("Give the period a unit: s, m for minutes, h or d.");
   return {
     at_millis: at ? localMillis(at) : undefined,
-    for_seconds: await seconds(period),
+    for_seconds: await periodSeconds(period),
     lower_ttl_seconds: await seconds(lowered),
   };
 }
@@ -93,7 +99,7 @@ export class TimedChanges {
 
   /**
    * @param {string} origin
-   * @param {(answer: any) => Promise<unknown>} ended runs after a change was confirmed or cancelled
+   * @param {(answer: any) => Promise<unknown>} ended runs after a change was confirmed, cancelled or extended
    */
   constructor(origin, ended) {
     this.#origin = origin;
@@ -159,7 +165,12 @@ export class TimedChanges {
       h(
         "span.push",
         button("Details", () => dialog(`Timed change ${id}`, details(change)), "bare", `Details of change ${id}`),
-        isEditable && [change.started && action("Confirm"), action("Cancel")],
+        isEditable && [
+          change.started && action("Confirm"),
+          change.timetable.some(({ event }) => event === "REVERT") &&
+            button("Extend", () => this.#extend(change), "bare", `Extend change ${id}`),
+          action("Cancel"),
+        ],
       ),
     );
   }
@@ -168,13 +179,41 @@ export class TimedChanges {
    * @param {TimedChange} change
    * @param {string} verb
    */
-  #end(change, verb) {
-    const isConfirmed = verb === "Confirm";
+  async #end(change, verb) {
     const cancellation = change.started ? "Revert now" : "Drop the change";
-    const path = `${zonePath(this.#origin)}/timed-changes/${change.id}/${verb.toLowerCase()}`;
-    dialog(`${verb} change ${change.id}`, details(change), isConfirmed ? "Keep the records" : cancellation, async () =>
-      this.#ended(await send("POST", path)),
+    const path = this.#path(change, verb.toLowerCase());
+    // A holder of version 0.3.0 has no preview.
+    const plans = await send("POST", `${path}?dry_run`).catch((error) => {
+      if (error.status < 500) throw error;
+    });
+    const content =
+      plans && verb === "Cancel" ? preview(plans) : [details(change), effectFields(plans?.[0].summary.effects)];
+    dialog(
+      `${verb} change ${change.id}`,
+      content,
+      verb === "Confirm" ? "Keep the records" : cancellation,
+      async (/** @type {Record<string, string>} */ chosen) =>
+        this.#ended(await send("POST", `${path}${query({ override: overrides(chosen) })}`)),
     );
+  }
+
+  /** @param {TimedChange} change */
+  #extend(change) {
+    const content = [
+      details(change),
+      field("Extend by", "period", { required: true, help: "A period such as 30m or 7d." }),
+    ];
+    dialog(`Extend change ${change.id}`, content, "Extend", async (/** @type {Record<string, string>} */ { period }) =>
+      this.#ended(await send("POST", this.#path(change, "extend") + query({ seconds: await periodSeconds(period) }))),
+    );
+  }
+
+  /**
+   * @param {TimedChange} change
+   * @param {string} action
+   */
+  #path(change, action) {
+    return `${zonePath(this.#origin)}/timed-changes/${change.id}/${action}`;
   }
 }
 
