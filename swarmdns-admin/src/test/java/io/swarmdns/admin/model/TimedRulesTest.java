@@ -173,6 +173,7 @@ class TimedRulesTest extends TimedChangesFixture {
     pass(11);
     assertMentions(ctl(0, "record add a.test www TXT verify"), "cannot coexist");
     assertMentions(problems(), "will stop: the step would be refused");
+    ctl(0, "record set a.test app CNAME www --strict");
     ctl(0, "record delete a.test www TXT");
     assertEquals("[]", problems());
     zone("a.test", "www 3600 CNAME cdn.example.");

@@ -19,11 +19,13 @@ import io.swarmdns.proto.TextProblem;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.ZoneVersion;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /// Finds the warnings about the future steps of timed changes that a request affects. Blocks; not
@@ -33,7 +35,8 @@ import java.util.function.Predicate;
 public record StepWarnings(StoredNames stored, PlannedZones plan, Predicate<ZoneId> isReadable) {
   private static final int LISTED_MAX = 20;
 
-  /// Returns a warning for each timed change of the zone that will stop, by its ID.
+  /// Returns a warning for each timed change of the zone that will now stop, by its ID. A change
+  /// that would stop anyway gets one only if the request writes its RRsets.
   public Map<String, TextProblem> ofDoomedSteps(PlannedZone zone) throws InterruptedException {
     var warnings = new LinkedHashMap<String, TextProblem>();
     var after = zone.version(Side.AFTER).orElse(null);
@@ -54,23 +57,45 @@ public record StepWarnings(StoredNames stored, PlannedZones plan, Predicate<Zone
             context.clock().millis());
     var obstacles =
         new StepForecast(judge, plan, after).obstacles(related, related.affectedBy(edit));
+    var earlier =
+        obstacles.isEmpty()
+            ? Set.<String>of()
+            : doomedBefore(judge, after, edit, obstacles.keySet());
     var timed = new TimedWarnings(after, context.state().hasher());
     for (var change : changes) {
       var reason = obstacles.get(change.id());
-      if (reason != null && warnings.size() < LISTED_MAX) {
-        if (isReadable.test(zone.id())) {
-          warnings.put(change.id(), timed.willStop(change, reason));
-        } else {
-          withinEdit(change, edit)
-              .ifPresent(part ->
-                  warnings.put(change.id(), timed.willStop(part, "its records were changed")));
-        }
+      var written = withinEdit(change, edit);
+      if (reason == null
+          || warnings.size() == LISTED_MAX
+          || (written.isEmpty() && earlier.contains(change.id()))) {
+        continue;
+      }
+      if (isReadable.test(zone.id())) {
+        warnings.put(change.id(), timed.willStop(change, reason));
+      } else {
+        // A key that is limited to some names must not learn about the other records of its zone.
+        written.ifPresent(
+            part -> warnings.put(change.id(), timed.willStop(part, "its records were changed")));
       }
     }
     return warnings;
   }
 
-  /// A key that is limited to some names must not learn about the other records of its zone.
+  /// Selects the timed changes that would also stop without the edit.
+  private Set<String> doomedBefore(
+      StepJudge judge, ZoneVersion after, List<RRsetChange> edit, Set<String> ids)
+      throws InterruptedException {
+    try (var reverted = plan.then(after, edit.stream().map(RRsetChange::inverted).toList())) {
+      var before = reverted.find(after.id()).orElseThrow().version(Side.AFTER).orElseThrow();
+      var changes = TimedNotes.changes(before.notes());
+      var wanted = changes.stream().filter(change -> ids.contains(change.id())).toList();
+      return new StepForecast(judge, reverted, before)
+          .obstacles(new RelatedChanges(before.origin(), changes), wanted)
+          .keySet();
+    }
+  }
+
+  /// Reduces a timed change to an RRset that the edit writes.
   private static Optional<TimedChange> withinEdit(TimedChange change, List<RRsetChange> edit) {
     return change.rrsets().stream()
         .filter(rrset ->
