@@ -27,6 +27,7 @@ final class FileOperations {
   /// An empty cluster that applies an export has the same settings, files and answers, and a second
   /// run changes nothing.
   static void exportAndApply(Step step) throws Exception {
+    TimedOperations.confirmShared(step);
     var home = Files.createTempDirectory(step.cluster.directory, "export");
     var files = home.resolve("first/dns");
     var secrets = "--secrets=" + home.resolve("first/secrets");

@@ -56,7 +56,7 @@ final class RestoreOperations {
     var present = Map.copyOf(zone.timed);
     zone.copyContent(saved);
     if (!as.equals(id)) {
-      zone.timed.clear();
+      TimedOperations.dropFromCopy(step, id, zone);
     } else if (step.before.zones.containsKey(id)) {
       zone.timed.replaceAll((key, it) -> it.equals(present.get(key)) ? it : it.held());
     }

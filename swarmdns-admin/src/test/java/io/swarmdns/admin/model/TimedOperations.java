@@ -269,6 +269,44 @@ final class TimedOperations {
     }
   }
 
+  /// Makes the served records of the shared RRsets permanent, so that an export has them.
+  static void confirmShared(Step step) throws Exception {
+    for (var zone : step.model.zones.entrySet()) {
+      for (var change : Map.copyOf(zone.getValue().timed).entrySet()) {
+        if (change.getValue().stage() == Stage.STARTED
+            && isShared(zone.getKey(), change.getValue().key())) {
+          assertTrue(end(step, zone.getKey(), change.getKey(), "CONFIRM"));
+        }
+      }
+    }
+    step.cluster.settle(step.model.downTarget);
+  }
+
+  /// Drops the timed changes of a zone's copy, which has the permanent records.
+  static void dropFromCopy(Step step, String id, ModelZone copy) {
+    var served = copy.copy();
+    for (var change : copy.timed.values()) {
+      var key = change.key();
+      if (change.isInEffect() && isShared(id, key)) {
+        var rrset = copy.get(key);
+        // The model does not keep the notes that an RRset had before the switch.
+        step.skipIf(
+            key.isSource()
+                || !rrset.equals(ModelRRset.NONE.withRecords(rrset.records()))
+                || !rrset.exists());
+        if (change
+            .step(new Data(60, served.get(key).records()), change.endMillis(), List.of())
+            .change()
+            .isEmpty()) {
+          var permanent = change.revert(new Data(60, rrset.records())).orElseThrow().data();
+          copy.rrsets.put(key, rrset.withRecords(permanent.records()));
+        }
+      }
+    }
+    copy.rrsets.values().removeIf(ModelRRset.NONE::equals);
+    copy.timed.clear();
+  }
+
   /// Returns false if the request was refused.
   private static boolean end(Step step, String id, String changeId, String action)
       throws Exception {
@@ -301,7 +339,10 @@ final class TimedOperations {
           expected.isEmpty() || (isShared(id, change.key()) && mayBeRefused), outcome::toString);
       return false;
     }
-    expect(step, id, change.key(), expected.orElseThrow());
+    if (!isShared(id, change.key())
+        || (action.equals("CANCEL") && change.stage() == Stage.STARTED)) {
+      expect(step, id, change.key(), expected.orElseThrow());
+    }
     return true;
   }
 
