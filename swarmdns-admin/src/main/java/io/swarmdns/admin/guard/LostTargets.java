@@ -9,6 +9,7 @@ import io.swarmdns.authority.guard.TargetStates;
 import io.swarmdns.authority.state.PlannedZone.Side;
 import io.swarmdns.authority.state.PlannedZones;
 import io.swarmdns.authority.state.ZoneTargetLookup;
+import io.swarmdns.authority.timed.TimedRRset;
 import io.swarmdns.proto.NameReference;
 import io.swarmdns.proto.RRsetKey;
 import io.swarmdns.zone.name.DomainName;
@@ -19,12 +20,9 @@ import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.text.RecordTypes;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 
 /// Finds the records in all zones whose targets a request takes away. Blocks; not thread-safe.
 public final class LostTargets {
-  private static final Set<Integer> HOST_TYPES = Set.of(RrType.A, RrType.AAAA, RrType.CNAME);
-
   private final StoredNames stored;
   private final PlannedZones plan;
 
@@ -88,7 +86,7 @@ public final class LostTargets {
         target.isAtOrBelow(Dependencies.answeredTree(deletion.owner())) ? target : deletion.owner();
     var match = names.match(name);
     int type = deletion.type();
-    boolean isHost = HOST_TYPES.contains(type) || RrType.isPseudo(type);
+    boolean isHost = TimedRRset.isHostType(type);
     return switch (TargetStates.of(names, name).getKind()) {
       case NXDOMAIN -> false;
       case CNAME, DELEGATED -> true;

@@ -10,6 +10,7 @@ import io.swarmdns.authority.state.PlannedZones;
 import io.swarmdns.authority.state.ZoneTargetLookup;
 import io.swarmdns.proto.NameLookupReply.Kind;
 import io.swarmdns.proto.NameLookupReply.TargetState;
+import io.swarmdns.proto.TemporaryName;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
@@ -75,6 +76,23 @@ public final class ClusterView {
       }
     }
     return new Result(zone, state, Optional.empty());
+  }
+
+  /// Returns the timed change until whose revert a name exists, unless it is in a planned zone.
+  public Optional<TemporaryName> temporary(ZoneId from, DomainName name) {
+    return closest(from, name, this::isVisible)
+        .map(zone -> inheritsInPlan(zone, name) ? ZoneId.of(zone.origin()) : zone)
+        .filter(zone -> plan.find(zone).isEmpty())
+        .map(zone -> stored.state(zone, name))
+        .filter(TargetState::hasTemporary)
+        .map(TargetState::getTemporary);
+  }
+
+  private boolean inheritsInPlan(ZoneId zone, DomainName name) {
+    return plan.find(zone)
+        .flatMap(it -> it.version(side))
+        .filter(it -> NameLookups.inheritsAll(it, name))
+        .isPresent();
   }
 
   /// Returns the state at the end of a chain of the given kinds of aliases.

@@ -10,10 +10,16 @@ import io.swarmdns.admin.rpc.RemoteGroupClient;
 import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.authority.guard.TargetStates;
 import io.swarmdns.authority.state.ZoneTargetLookup;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.timed.TimedSteps;
 import io.swarmdns.proto.NameLookup;
 import io.swarmdns.proto.NameLookupReply;
 import io.swarmdns.proto.NameLookupReply.TargetState;
+import io.swarmdns.proto.TemporaryName;
+import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.ZoneVersion;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -95,7 +101,7 @@ public final class NameLookups {
             .forEach(name ->
                 reply.addTargets(
                     name.isAtOrBelow(id.origin())
-                        ? TargetStates.of(lookup, name)
+                        ? withExpiry(TargetStates.of(lookup, name), group, zone.get(), name)
                         : TargetState.getDefaultInstance()));
       }
     }
@@ -119,6 +125,33 @@ public final class NameLookups {
                       && (request.getForCheck() || seesAnswersOf(zone, id)));
     }
     return reply.build();
+  }
+
+  /// An overlay that has no own records at a name follows the timed changes of its base zone.
+  private static TargetState withExpiry(
+      TargetState state, GroupContext group, ZoneVersion zone, DomainName name) {
+    if (inheritsAll(zone, name)) {
+      try (var base = group.store().lease(ZoneId.of(zone.origin())).orElse(null)) {
+        return base == null ? state : withExpiry(state, group, base.get(), name);
+      }
+    }
+    if (zone.notes().at(name).isEmpty()) {
+      return state;
+    }
+    return new TimedSteps(zone, group.store().hasher())
+        .reverting(name)
+        .map(change ->
+            TemporaryName.newBuilder()
+                .setZone(zone.id().toString())
+                .setTimedChange(change.id())
+                .setRevertMillis(change.dueMillis()))
+        .map(temporary -> state.toBuilder().setTemporary(temporary).build())
+        .orElse(state);
+  }
+
+  static boolean inheritsAll(ZoneVersion zone, DomainName name) {
+    return zone.isOverlay()
+        && zone.notes().at(name).keySet().stream().noneMatch(NoteKind.OVERRIDE::has);
   }
 
   /// Whether some view serves both zones.

@@ -107,6 +107,21 @@ record ModelTimedChange(
             key, before, after, isPartial, startMillis, endMillis, lowersTtl, next, false, joins));
   }
 
+  /// Returns the change after the records of another one in its RRset were confirmed.
+  ModelTimedChange joined() {
+    return new ModelTimedChange(
+        key,
+        before,
+        after,
+        isPartial,
+        startMillis,
+        endMillis,
+        lowersTtl,
+        stage,
+        isStopped,
+        stage == Stage.STARTED);
+  }
+
   /// Returns the change after it was stopped without a change of the TTL.
   ModelTimedChange held() {
     return new ModelTimedChange(

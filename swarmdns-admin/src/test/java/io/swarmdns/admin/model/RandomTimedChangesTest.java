@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Runs a [TimedRun] for each seed.
 @Tag("slow")
 class RandomTimedChangesTest {
-  private static final int SEEDS_IN_CI = 24;
+  private static final int SEEDS_IN_CI = 120;
 
   @Test
   @Timeout(value = 4, unit = TimeUnit.HOURS)

@@ -346,7 +346,11 @@ final class RecordOperations {
 
     var later = zone.copy();
     zone.copyContent(earlier);
-    zone.timed.replaceAll(
-        (key, change) -> change.equals(later.timed.get(key)) ? change : change.held());
+    zone.timed.replaceAll((key, change) -> {
+      var present = later.timed.get(key);
+      return present != null && !present.isStopped() && present.stage() == change.stage()
+          ? change
+          : change.held();
+    });
   }
 }

@@ -269,6 +269,21 @@ final class TimedOperations {
     }
   }
 
+  /// Whether an import may keep the target of a timed ALIAS record, or an RRset that an overlay
+  /// inherits from a timed change. [TimedRulesTest] covers these cases.
+  static boolean affectsImportIndirectly(Model model, String id, RRsetKey key, ModelZone file) {
+    var zone = model.zone(id);
+    boolean keepsTarget =
+        key.type().equals("ALIAS")
+            && !zone.timedChanges(key).isEmpty()
+            && !file.get(new RRsetKey(Model.TARGET, "A")).exists();
+    boolean inheritsChange =
+        zone.isOverlay
+            && !zone.rrsets.containsKey(key)
+            && !model.zone(Model.BASE).timedChanges(key).isEmpty();
+    return keepsTarget || inheritsChange;
+  }
+
   /// Makes the served records of the shared RRsets permanent, so that an export has them.
   static void confirmShared(Step step) throws Exception {
     for (var zone : step.model.zones.entrySet()) {
@@ -338,6 +353,12 @@ final class TimedOperations {
       assertTrue(
           expected.isEmpty() || (isShared(id, change.key()) && mayBeRefused), outcome::toString);
       return false;
+    }
+    if (action.equals("CONFIRM") && !now.minus(change.after()).equals(now)) {
+      step.model
+          .zone(id)
+          .timed
+          .replaceAll((_, other) -> other.key().equals(change.key()) ? other.joined() : other);
     }
     if (!isShared(id, change.key())
         || (action.equals("CANCEL") && change.stage() == Stage.STARTED)) {

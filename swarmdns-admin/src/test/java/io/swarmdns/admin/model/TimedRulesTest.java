@@ -140,6 +140,118 @@ class TimedRulesTest extends TimedChangesFixture {
   }
 
   @Test
+  void aFileForTheTimeAfterTheSwitchBreaksNothingBeforeIt() throws Exception {
+    zone("a.test", RECORDS + "app 60 CNAME old\nold 60 A 192.0.2.30\nnew 60 A 192.0.2.31");
+    apply(0);
+    timed("record add a.test www A 192.0.2.9 --at " + in(60));
+    timed("record set a.test app CNAME new --at " + in(60));
+    zone("a.test", "www 3600 A 192.0.2.9\napp 60 CNAME new\nnew 60 A 192.0.2.31");
+    assertMentions(apply(6), "old.a.test. A stays");
+    assertEquals("3600 192.0.2.1", www());
+    assertMentions(answer("app.a.test.", Type.A), "192.0.2.30");
+    pass(61);
+    apply(0);
+    assertEquals("3600 192.0.2.9", www());
+    assertEquals("", answer("old.a.test.", Type.A));
+  }
+
+  @Test
+  void theTtlOfASharedRRsetBelongsToTheChangeThatSetsIt() throws Exception {
+    timed("record add a.test www A 192.0.2.9 --ttl 1d --at " + in(60));
+    timed("record add a.test @ TXT one --at " + in(60));
+    zone("a.test", "www 1d A 192.0.2.1\nwww 1d A 192.0.2.9\n@ 60 TXT spf\n@ 60 TXT one");
+    apply(0);
+    assertEquals("3600 192.0.2.1", www());
+    assertEquals("60 spf", answer("a.test.", Type.TXT));
+    zone("a.test", "www 60 A 192.0.2.1\nwww 60 A 192.0.2.9");
+    apply(6);
+    assertEquals("3600 192.0.2.1", www());
+  }
+
+  private void createOverlay() throws Exception {
+    ctl(0, "view create office --from 10.0.0.0/8");
+    ctl(0, "zone create a.test --view office --overlay");
+  }
+
+  @Test
+  void anOverlaysFileLeavesTheTimedDataOfItsBaseZoneAlone() throws Exception {
+    createOverlay();
+    timed("record set a.test www A 192.0.2.9 --at " + in(60));
+    timed("record add a.test @ TXT trial --for 10m");
+    zone("view", "www 3600 A 192.0.2.9\n@ 3600 TXT spf");
+    var importFile = "zone import a.test ~/dns/view.zone --view office --strict";
+    assertMentions(ctl(0, importFile), "stays inherited");
+    assertEquals("3600 192.0.2.1", answer("www.a.test.", Type.A, Model.Client.GUEST));
+    zone("view", "www 60 A 192.0.2.9\n@ 3600 TXT trial");
+    var output = ctl(3, importFile);
+    assertMentions(output, "serves its records at once");
+    assertMentions(output, "keeps its records after the revert");
+    pass(61);
+    assertEquals("3600 192.0.2.9", answer("www.a.test.", Type.A, Model.Client.GUEST));
+  }
+
+  @Test
+  void aWriteWarnsAboutTheStepsOfOtherZones() throws Exception {
+    createOverlay();
+    ctl(0, "zone create b.test --ns ns.example. --group 2");
+    var inView = timed("record set a.test www A 10.0.0.9 --view office --at " + in(60));
+    assertMentions(ctl(3, "record set a.test www A 192.0.2.2 --strict"), inView);
+    var id = timed("record add a.test canary A 192.0.2.50 --for 10m");
+    assertMentions(ctl(3, "record set b.test app CNAME canary.a.test. --strict"), id);
+    assertMentions(ctl(3, "record set a.test app CNAME canary --view office --strict"), id);
+  }
+
+  @Test
+  void theTimetableOfAnOverrideCountsTheInheritedRecords() throws Exception {
+    createOverlay();
+    timed(
+        "record set a.test www CNAME x.example. --ttl 60 --view office --lower-ttl 60 --at "
+            + in(600));
+    assertEquals(3_600_000L, time(Event.OLD_ANSWERS_EXPIRE) - time(Event.SWITCH));
+  }
+
+  @Test
+  void confirmedRecordsCountAsOlderOnes() throws Exception {
+    var id = timed("record add a.test api A 192.0.2.1 --for 30m");
+    timed("record add a.test api A 192.0.2.9 --for 20m");
+    ctl(0, "change confirm a.test " + id);
+    ctl(0, "record set a.test api A 192.0.2.9");
+    pass(21);
+    assertStopped("would delete api.a.test. A");
+    assertMentions(ctl(0, "export ~/out"), "but not their revert");
+  }
+
+  @Test
+  void aStopReasonNamesNoRecordOfAnotherZone() throws Exception {
+    ctl(0, "zone create b.test --ns ns.example.");
+    ctl(0, "zone set a.test --protect");
+    timed("record delete a.test www A --at " + in(5));
+    timed("record set b.test merger CNAME www.a.test. --at " + in(60));
+    pass(6);
+    assertStopped("guard in-use");
+    assertFalse(ctl(0, "change list a.test").contains("merger"));
+  }
+
+  @Test
+  void undoingAnExtensionRestoresTheDeadline() throws Exception {
+    var id = timed("record set a.test www A 192.0.2.9 --for 10m");
+    ctl(0, "change extend a.test --by 7d " + id);
+    ctl(0, "zone undo a.test --yes");
+    pass(11);
+    assertEquals("3600 192.0.2.1", www());
+  }
+
+  @Test
+  void anUndoBetweenTheStepsOfAMoveGivesNoCircularAdvice() throws Exception {
+    timed("record set a.test www A 192.0.2.9 --lower-ttl 60 --at " + in(5));
+    pass(6);
+    ctl(0, "record add a.test www A 192.0.2.10");
+    pass(60);
+    assertMentions(ctl(3, "zone undo a.test 4 --yes"), "swarmctl record set");
+    assertMentions(ctl(3, "zone undo a.test 5 --yes"), "swarmctl record set");
+  }
+
+  @Test
   void overwritingDynamicRecordsPublishesNothingEarly() throws Exception {
     writers.dynDns("a.test.", "home", "192.0.2.7");
     timed("record set a.test home A 192.0.2.9 --ttl 60 --at " + in(60));

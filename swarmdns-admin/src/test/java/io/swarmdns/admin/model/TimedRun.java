@@ -37,6 +37,7 @@ import java.util.stream.Stream;
 /// with CNAME and MX records that point at these names. The [TimedLedger] checks the results.
 final class TimedRun implements AutoCloseable {
   private static final int STEPS = 30;
+  private static final int EXTENSION_SECONDS = 1_800;
   private static final Pattern STEP =
       Pattern.compile("timed change (\\w+) (lowers|switches|reverted|restores|stopped)");
   private static final long MINUTE_MILLIS = 60_000;
@@ -387,7 +388,7 @@ final class TimedRun implements AutoCloseable {
       return false;
     }
     var id = pick(presentIds());
-    int seconds = action.equals("EXTEND") ? 1_800 : 0;
+    int seconds = action.equals("EXTEND") ? EXTENSION_SECONDS : 0;
     note(action + " " + id);
     var request =
         ModelCluster.parse(
@@ -413,7 +414,23 @@ final class TimedRun implements AutoCloseable {
   private boolean undo() throws Exception {
     var history = zone.history();
     var step = history.get(Math.max(0, history.size() - 1 - random.nextInt(4)));
-    return edit("undo: " + Integer.toUnsignedString(step.getAfter().getSerial()));
+    if (!edit("undo: " + Integer.toUnsignedString(step.getAfter().getSerial()))) {
+      return false;
+    }
+    // The undo may have reverted an extension, or the undo of one.
+    zone.changes()
+        .forEach((id, change) -> {
+          var promise = ledger.promises.get(id);
+          for (var entry : change.getTimetableList()) {
+            if (entry.getEvent() == TimetableEntry.Event.REVERT) {
+              long extensionMillis = EXTENSION_SECONDS * 1_000L;
+              promise.endMillis +=
+                  Math.floorDiv(entry.getTimeMillis() - promise.endMillis, extensionMillis)
+                      * extensionMillis;
+            }
+          }
+        });
+    return true;
   }
 
   /// Applies a file in which the RRsets of timed changes have their old, their new or other data.
@@ -445,6 +462,11 @@ final class TimedRun implements AutoCloseable {
     note("exit " + result.code());
     assertTrue(Set.of(0, 3, 6).contains(result.code()), result::output);
     var next = checkTimedDataStays();
+    for (var each : file.keySet()) {
+      assertTrue(
+          result.code() == 3 || !records.containsKey(each) || next.containsKey(each),
+          () -> "the import has emptied " + each);
+    }
     if (result.code() == 0) {
       file.keySet()
           .forEach(each ->

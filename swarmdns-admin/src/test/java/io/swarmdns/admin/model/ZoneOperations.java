@@ -107,10 +107,14 @@ final class ZoneOperations {
     for (var key : Model.keys(id)) {
       var old = step.before.get(id, key);
       var records = file.get(key).records();
+      step.skipIf(TimedOperations.affectsImportIndirectly(step.before, id, key, file));
       var timed = step.model.zone(id).timedChanges(key);
       for (var change : timed) {
         declared.put(key, file.get(key));
         records = old.byUpdate() ? old.records() : change.afterImport(records, old.records());
+      }
+      if (!timed.isEmpty() && records.isEmpty() && file.get(key).exists()) {
+        records = old.records(); // No import empties an RRset that its file has.
       }
       var alias = new RRsetKey(key.owner(), "ALIAS");
       if (!timed.isEmpty() && records.equals(old.records())) {

@@ -77,7 +77,7 @@ record ChangeUndo(GroupContents state, ZoneId zone) {
         changes.forEach(each -> later.putIfAbsent(key(each), new LaterChange(step, each.after())));
         continue;
       }
-      requireUntouched(changes, later, steps);
+      requireUntouched(changes, later, steps, reverted.getFirst());
       changes.forEach(each -> later.remove(key(each)));
       addFormerMarks(step, key -> !later.containsKey(key), marks);
       for (var each : changes) {
@@ -123,7 +123,8 @@ record ChangeUndo(GroupContents state, ZoneId zone) {
   private void requireUntouched(
       List<RRsetChange> changes,
       Map<UpdatedRRsets.Key, LaterChange> later,
-      List<HistoryRecord> steps)
+      List<HistoryRecord> steps,
+      HistoryRecord newestReverted)
       throws ChangesetRefused {
     var conflict =
         changes.stream()
@@ -143,8 +144,18 @@ record ChangeUndo(GroupContents state, ZoneId zone) {
                   RecordTypes.name(NoteKind.recordType(conflict.get().type())),
                   step.getAuthor(),
                   Integer.toUnsignedString(step.getAfter().getSerial()),
-                  remedy(step, steps)));
+                  isInterleaved(step, newestReverted, steps)
+                      ? "a timed change overlaps the other change, so set the RRset with swarmctl record set"
+                      : remedy(step, steps)));
     }
+  }
+
+  /// Whether neither change can be undone before the other, because one lies between the steps of
+  /// the other.
+  private boolean isInterleaved(
+      HistoryRecord obstacle, HistoryRecord newestReverted, List<HistoryRecord> steps) {
+    var oldestOfObstacle = new TimedHistory(this::data).stepsToUndo(obstacle, steps).getLast();
+    return steps.indexOf(oldestOfObstacle) > steps.indexOf(newestReverted);
   }
 
   private static HistoryRecord laterStep(

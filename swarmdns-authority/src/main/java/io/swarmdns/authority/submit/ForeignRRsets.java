@@ -24,6 +24,7 @@ import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.RecordTypes;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -37,6 +38,7 @@ final class ForeignRRsets {
   private final ImportHeader header;
   private final NameHash hasher;
   private final IgnorePatterns patterns;
+  private final Set<TextProblem> remarks = new LinkedHashSet<>();
   private List<RRsetChange> ignored = List.of();
   private Optional<TimedImport> timed = Optional.empty();
 
@@ -203,8 +205,12 @@ final class ForeignRRsets {
     return timed.map(TimedImport::deferredRRsets).orElse(0);
   }
 
+  void addRemark(TextProblem remark) {
+    remarks.add(remark);
+  }
+
   List<TextProblem> warnings() {
-    var warnings = new ArrayList<TextProblem>();
+    var warnings = new ArrayList<>(remarks);
     dynamicWarning().ifPresent(warnings::add);
     timed.ifPresent(it -> warnings.addAll(it.warnings()));
     return warnings;

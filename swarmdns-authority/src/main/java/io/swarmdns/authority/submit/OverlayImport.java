@@ -1,6 +1,8 @@
 package io.swarmdns.authority.submit;
 
 import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.authority.timed.TimedSteps;
+import io.swarmdns.authority.timed.TimedWarnings;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.store.AutomaticPtrs;
@@ -8,8 +10,10 @@ import io.swarmdns.zone.store.DerivedData;
 import io.swarmdns.zone.store.OverlayBuilder;
 import io.swarmdns.zone.store.OverlayFile;
 import io.swarmdns.zone.store.OwnerLookup;
+import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.SavedZone;
 import io.swarmdns.zone.store.Soa;
+import io.swarmdns.zone.store.UpdatedRRsets;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.ExportComments;
 import java.util.Optional;
@@ -60,6 +64,16 @@ record OverlayImport(ImportBase target, GroupState state, ExportComments comment
     return comments.form() == ExportComments.Form.DIFFERENCES;
   }
 
+  /// An override would publish the result of the base zone's timed change early.
+  private boolean isFutureOfBase(ZoneVersion base, RRsetChange rrset) {
+    var change =
+        new TimedSteps(base, state.hasher())
+            .leadingTo(new UpdatedRRsets.Key(rrset.owner(), rrset.type()), rrset.after());
+    change.ifPresent(it ->
+        target.foreign().addRemark(new TimedWarnings(base, state.hasher()).staysInherited(it)));
+    return change.isPresent();
+  }
+
   /// Returns the overlay, in exchange for the caller's reference. Without a base zone, the file is
   /// only marked as an overlay, which the leader would reject.
   ZoneVersion complete(ZoneVersion text) {
@@ -75,7 +89,10 @@ record OverlayImport(ImportBase target, GroupState state, ExportComments comment
       var inherited = target.baseZone().orElse(base.get());
       return new OverlayFile(
               text, comments, inherited, target.version().orElse(inherited), state.hasher())
-          .build(serial, target.foreign().patterns()::covers);
+          .build(
+              serial,
+              target.foreign().patterns()::covers,
+              rrset -> isFutureOfBase(inherited, rrset));
     } finally {
       text.release();
     }

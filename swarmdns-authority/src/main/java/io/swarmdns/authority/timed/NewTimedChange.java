@@ -16,8 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Computes the timetable of a new timed change, checks it against the zone's other timed changes,
@@ -121,26 +119,17 @@ public record NewTimedChange(
     return longest;
   }
 
-  /// Returns how long caches can hold the answers of one state: its records, or the negative answer
-  /// for an RRset that is missing.
-  ///
-  /// @param isAnswered selects the missing RRsets that have a positive answer nevertheless
-  private int cacheSeconds(
-      Function<TimedRRset, @Nullable RRsetData> state, Predicate<TimedRRset> isAnswered) {
-    int positive = lowers(state) ? timing.getLowerTtlSeconds() : longestTtl(state);
-    var present =
-        rrsets.stream()
-            .filter(it -> state.apply(it) != null)
-            .collect(Collectors.groupingBy(TimedRRset::owner));
-    for (var rrset : rrsets) {
-      boolean isPositive =
-          present.getOrDefault(rrset.owner(), List.of()).stream()
-              .anyMatch(it -> OldAnswers.canReplace(it.type(), rrset.type()));
-      if (!isPositive && !isAnswered.test(rrset)) {
-        return Math.max(positive, zone.negativeTtlSeconds());
-      }
-    }
-    return positive;
+  /// Returns the longest TTL with which the records of one state are served around the switch.
+  private int servedTtl(Function<TimedRRset, @Nullable RRsetData> state) {
+    return lowers(state) ? timing.getLowerTtlSeconds() : longestTtl(state);
+  }
+
+  /// Returns how long caches can hold the answers after the switch, including negative ones.
+  private int newAnswerSeconds() {
+    boolean hasNegativeAnswer =
+        OldAnswers.unanswered(rrsets, TimedRRset::after).findAny().isPresent();
+    return Math.max(
+        servedTtl(TimedRRset::after), hasNegativeAnswer ? zone.negativeTtlSeconds() : 0);
   }
 
   private OldAnswers oldAnswers() {
@@ -148,10 +137,7 @@ public record NewTimedChange(
   }
 
   private long cachedUntilMillis() {
-    var old = oldAnswers();
-    int seconds =
-        Math.max(
-            cacheSeconds(TimedRRset::before, old::isAnsweredByWildcard), old.displacedSeconds());
+    int seconds = Math.max(servedTtl(TimedRRset::before), oldAnswers().seconds());
     return Math.max(startMillis() + seconds * 1_000L, earlierAnswersExpireMillis());
   }
 
@@ -274,7 +260,7 @@ public record NewTimedChange(
                   + timing.getLowerTtlSeconds(),
               ""));
     }
-    int newSeconds = cacheSeconds(TimedRRset::after, _ -> false);
+    int newSeconds = newAnswerSeconds();
     if (timing.hasForSeconds() && newSeconds > timing.getForSeconds()) {
       warnings.add(
           warning(

@@ -8,6 +8,7 @@ import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.store.AliasFamilies;
 import io.swarmdns.zone.store.DerivedData;
+import io.swarmdns.zone.store.OverlayRules;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.UpdatedRRsets;
@@ -18,7 +19,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Finds the sources of the answers that a switch replaces, beyond the change's own RRsets. A timed
 /// change cannot lower their TTLs. The caller must hold a lease on the version. Not thread-safe.
@@ -44,12 +48,35 @@ final class OldAnswers {
     names = new ZoneTargetLookup(zone, hasher);
   }
 
-  int displacedSeconds() {
-    return longestDisplaced().map(Displaced::ttlSeconds).orElse(0);
+  /// Returns how long caches can hold the old answers whose TTL the change does not determine.
+  int seconds() {
+    int seconds = longestDisplaced().map(Displaced::ttlSeconds).orElse(0);
+    for (var rrset : rrsets) {
+      var shared = rrset.isPartial() ? authored(rrset.owner()).get(rrset.type()) : null;
+      seconds = shared == null ? seconds : Math.max(seconds, shared.ttlSeconds());
+    }
+    boolean hasNegativeAnswer =
+        unanswered(rrsets, TimedRRset::before).anyMatch(it -> !isAnsweredOtherwise(it));
+    return hasNegativeAnswer ? Math.max(seconds, zone.negativeTtlSeconds()) : seconds;
   }
 
-  /// Considers the wildcard that answers a new name, the referral that gains glue, and the records
-  /// that a new delegation or DNAME record hides.
+  /// Returns the RRsets that are missing in one state of a change, and that no other RRset of the
+  /// change replaces.
+  static Stream<TimedRRset> unanswered(
+      List<TimedRRset> rrsets, Function<TimedRRset, @Nullable RRsetData> state) {
+    var present =
+        rrsets.stream()
+            .filter(it -> state.apply(it) != null)
+            .collect(Collectors.groupingBy(TimedRRset::owner));
+    return rrsets.stream()
+        .filter(rrset ->
+            present.getOrDefault(rrset.owner(), List.of()).stream()
+                .noneMatch(it -> canReplace(it.type(), rrset.type())));
+  }
+
+  /// Considers the wildcard that answers a new name, the referral that gains glue, the inherited
+  /// records that an override displaces, and the records that a new delegation or DNAME record
+  /// hides.
   Optional<Displaced> longestDisplaced() {
     var found = new ArrayList<Displaced>();
     for (var rrset : rrsets) {
@@ -60,6 +87,13 @@ final class OldAnswers {
         addAll(match.owner(), found);
       } else if (match.kind() == Match.Kind.CUT && AliasFamilies.TYPES.contains(rrset.type())) {
         add(match.owner(), RrType.NS, found);
+      } else if (zone.isOverlay() && rrset.before() == null) {
+        authored(owner).keySet().stream()
+            .filter(type ->
+                canReplace(type, rrset.type())
+                    && OverlayRules.isInherited(zone, owner, type)
+                    && !SigningPlan.isOurs(type, /* atApex= */ false))
+            .forEach(type -> add(owner, type, found));
       }
       if (rrset.before() == null
           && (isCut || rrset.type() == RrType.DNAME)
@@ -98,16 +132,18 @@ final class OldAnswers {
     return DerivedData.authored(zone, owner, lookup);
   }
 
-  /// Whether a wildcard has a positive answer for an RRset that does not exist yet.
-  boolean isAnsweredByWildcard(TimedRRset rrset) {
+  /// Whether a wildcard, or the name's present records, give a positive answer for a new RRset.
+  private boolean isAnsweredOtherwise(TimedRRset rrset) {
     var match = names.match(rrset.owner());
-    return match.kind() == Match.Kind.WILDCARD
+    return match.answers()
         && authored(match.owner()).keySet().stream()
-            .anyMatch(type -> canReplace(type, rrset.type()));
+            .anyMatch(type ->
+                type == rrset.type()
+                    || (TimedRRset.isHostType(type) && canReplace(type, rrset.type())));
   }
 
   /// Whether RRsets of these types answer the same questions.
-  static boolean canReplace(int one, int other) {
+  private static boolean canReplace(int one, int other) {
     return one == other || isAlias(one) || isAlias(other);
   }
 

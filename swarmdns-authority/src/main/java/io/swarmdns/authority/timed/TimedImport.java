@@ -1,15 +1,20 @@
 package io.swarmdns.authority.timed;
 
+import io.swarmdns.authority.guard.Dependencies;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.DerivedData;
 import io.swarmdns.zone.store.DynamicMarks;
+import io.swarmdns.zone.store.OverlayRules;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.UpdatedRRsets;
 import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.text.RecordTypes;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -39,6 +44,11 @@ public final class TimedImport {
   private final List<TextProblem> warnings = new ArrayList<>();
   private final Set<UpdatedRRsets.Key> unapplied = new HashSet<>();
   private final Set<UpdatedRRsets.Key> unconfirmed = new HashSet<>();
+
+  /// The shared RRsets that stay as a whole, because the file has only records that are not due
+  /// yet.
+  private final Set<UpdatedRRsets.Key> emptied = new HashSet<>();
+
   private final List<RRsetChange> changes;
   private final Optional<String> conflict;
 
@@ -63,12 +73,15 @@ public final class TimedImport {
     this.current = current;
     lookup = new OwnerLookup(hasher);
     steps = new TimedSteps(current, hasher);
+    var held = new LinkedHashMap<TimedChange, List<TimedRRset>>();
     for (var change : TimedNotes.changes(current.notes())) {
       var rrsets =
           change.rrsets().stream().filter(it -> !isIgnored.test(it.owner(), it.type())).toList();
-      warnings.add(warning(change, rrsets).build());
-      rrsets.forEach(rrset -> keep(change, rrset));
+      rrsets.forEach(this::keep);
+      held.put(change, rrsets);
     }
+    held.forEach((change, rrsets) -> warnings.add(warning(change, rrsets).build()));
+    keepTargets();
     changes = new ArrayList<>(kept.values());
     changes.removeIf(it -> Objects.equals(it.before(), it.after()));
     var conflicts = new RecordConflicts(text, changes, hasher);
@@ -84,44 +97,118 @@ public final class TimedImport {
     return DynamicMarks.has(current, rrset.owner(), rrset.type());
   }
 
-  private void keep(TimedChange change, TimedRRset rrset) {
+  private void keep(TimedRRset rrset) {
     var inFile = inFile(rrset);
     var next = steps.current(rrset);
     if (rrset.isPartial() && (inFile != null || !isDynamic(rrset))) {
-      var earlier = kept.get(rrset.key());
-      var shared = earlier == null ? inFile : earlier.after();
-      if (inFile != null && change.isStarted()) {
-        shared = rrset.transition(shared, rrset.before(), rrset.after()); // for the TTL
+      var shared = shared(rrset);
+      if (inFile != null && shared == null && next != null) {
+        emptied.add(rrset.key());
+      } else {
+        next = shared;
       }
-      next = withServedRecords(rrset, shared);
     }
     kept.put(rrset.key(), new RRsetChange(rrset.owner(), rrset.type(), inFile, next));
   }
 
-  /// Keeps each of the change's own records present or absent, as it is now.
-  private @Nullable RRsetData withServedRecords(TimedRRset rrset, @Nullable RRsetData data) {
+  /// Returns the file's data for a shared RRset, in which the records of all timed changes stay
+  /// present or absent.
+  private @Nullable RRsetData shared(TimedRRset rrset) {
     var served = steps.current(rrset);
-    var records = new ArrayList<>(rrset.without(data, rrset.ownRecords()));
-    records.addAll(rrset.ownRecordsIn(served));
-    var like = data == null ? served : data;
-    return records.isEmpty() || like == null
+    var inFile = inFile(rrset);
+    var records = rrset.without(inFile, null);
+    var ttlSource = inFile == null ? served : inFile;
+    for (var change : TimedNotes.parts(current.notes(), rrset.key())) {
+      var part = change.rrsets().getFirst();
+      records = new ArrayList<>(part.without(new RRsetData(0, records), part.ownRecords()));
+      records.addAll(part.ownRecordsIn(served));
+      ttlSource = served != null && ownsTtl(change, part) ? served : ttlSource;
+    }
+    return records.isEmpty() || ttlSource == null
         ? null
-        : RRsetData.of(rrset.type(), like.ttlSeconds(), records);
+        : RRsetData.of(rrset.type(), ttlSource.ttlSeconds(), records);
+  }
+
+  /// Whether a change that shares its RRset sets the TTL.
+  private static boolean ownsTtl(TimedChange change, TimedRRset rrset) {
+    return rrset.changesTtl() || (change.isStarted() && rrset.before() == null);
+  }
+
+  /// Keeps the addresses that the retained records need, because the file may describe a later
+  /// state.
+  private void keepTargets() {
+    var open = new ArrayDeque<>(kept.values());
+    while (!open.isEmpty()) {
+      for (var user : Dependencies.added(open.remove())) {
+        for (var target : omittedHostRecords(user.target())) {
+          if (kept.putIfAbsent(new UpdatedRRsets.Key(target.owner(), target.type()), target)
+              == null) {
+            open.add(target);
+            var message =
+                "%s %s stays although the file omits it, because %s %s still needs it until its timed change has ended"
+                    .formatted(
+                        target.owner(),
+                        RecordTypes.name(target.type()),
+                        user.owner(),
+                        RecordTypes.name(user.type()));
+            warnings.add(
+                TextProblem.newBuilder()
+                    .setCode(TimedWarnings.CODE)
+                    .setZone(current.id().toString())
+                    .setOwner(target.owner().toString())
+                    .setType(RecordTypes.name(target.type()))
+                    .setMessage(message)
+                    .setAdvice("repeat the import after that")
+                    .build());
+          }
+        }
+      }
+    }
+  }
+
+  /// Returns the changes that restore the address records or the alias of a name, if the file has
+  /// neither.
+  private List<RRsetChange> omittedHostRecords(DomainName name) {
+    var omitted = new ArrayList<RRsetChange>();
+    if (name.isAtOrBelow(current.origin())) {
+      var inFile = DerivedData.authored(text, name, lookup).keySet();
+      DerivedData.authored(current, name, lookup)
+          .forEach((type, data) -> {
+            boolean fits =
+                type == RrType.CNAME
+                    ? inFile.isEmpty()
+                    : inFile.stream().noneMatch(TimedRRset::isHostType);
+            if (TimedRRset.isHostType(type)
+                && fits
+                && !DynamicMarks.has(current, name, type)
+                && !OverlayRules.isInherited(current, name, type)) {
+              omitted.add(new RRsetChange(name, type, null, data));
+            }
+          });
+    }
+    return omitted;
   }
 
   /// Whether the file agrees with the data, as far as the RRset belongs to the change.
-  private boolean fileHas(TimedRRset rrset, @Nullable RRsetData data) {
+  private boolean fileHas(TimedChange change, TimedRRset rrset, @Nullable RRsetData data) {
     var inFile = inFile(rrset);
-    return rrset.isPartial()
-        ? rrset.isSame(
+    if (!rrset.isPartial()) {
+      return rrset.isSame(inFile, data);
+    }
+    boolean hasOtherTtl =
+        ownsTtl(change, rrset)
+            && inFile != null
+            && data != null
+            && inFile.ttlSeconds() != data.ttlSeconds();
+    return !hasOtherTtl
+        && rrset.isSame(
             new RRsetData(0, rrset.ownRecordsIn(inFile)),
-            new RRsetData(0, rrset.ownRecordsIn(data)))
-        : rrset.isSame(inFile, data);
+            new RRsetData(0, rrset.ownRecordsIn(data)));
   }
 
   private boolean fileHasServedData(TimedChange change, TimedRRset rrset) {
-    return fileHas(rrset, steps.current(rrset))
-        || fileHas(rrset, steps.withRestoredTtl(change, rrset));
+    return fileHas(change, rrset, steps.current(rrset))
+        || fileHas(change, rrset, steps.withRestoredTtl(change, rrset));
   }
 
   /// A file that omits an RRset requests no data for it.
@@ -129,17 +216,20 @@ public final class TimedImport {
     if (inFile(rrset) == null) {
       return false;
     }
+    if (emptied.contains(rrset.key())) {
+      return true;
+    }
     if (form == Text.EDITED_EXPORT) {
-      return !fileHas(rrset, steps.current(rrset));
+      return !fileHas(change, rrset, steps.current(rrset));
     }
     var outcome = change.isTemporary() ? rrset.before() : rrset.after();
-    return !fileHasServedData(change, rrset) && !(willFinish && fileHas(rrset, outcome));
+    return !fileHasServedData(change, rrset) && !(willFinish && fileHas(change, rrset, outcome));
   }
 
   /// Whether the file would delete an RRset that only the change keeps in the zone.
   private boolean isOmitted(TimedChange change, TimedRRset rrset) {
     var outcome = change.isTemporary() ? rrset.before() : rrset.after();
-    boolean isWanted = form == Text.FILE && !change.isStopped() && fileHas(rrset, outcome);
+    boolean isWanted = form == Text.FILE && !change.isStopped() && fileHas(change, rrset, outcome);
     return inFile(rrset) == null
         && !fileHasServedData(change, rrset)
         && !isWanted
@@ -163,7 +253,8 @@ public final class TimedImport {
                   + current.id());
     }
     if (form == Text.FILE && willFinish) {
-      var missing = rrsets.stream().filter(rrset -> !fileHas(rrset, rrset.after())).toList();
+      var missing =
+          rrsets.stream().filter(rrset -> !fileHas(change, rrset, rrset.after())).toList();
       if (!change.isTemporary() && !missing.isEmpty()) {
         return about(change, missing, ", whose new records are not in the file")
             .setAdvice(
@@ -171,7 +262,7 @@ public final class TimedImport {
       }
       var declared =
           rrsets.stream()
-              .filter(it -> fileHas(it, it.after()) && !isLeftToBase(it) && !isDynamic(it))
+              .filter(it -> fileHas(change, it, it.after()) && !isLeftToBase(it) && !isDynamic(it))
               .toList();
       if (change.isTemporary() && change.isStarted() && !declared.isEmpty()) {
         declared.forEach(rrset -> unconfirmed.add(rrset.key()));

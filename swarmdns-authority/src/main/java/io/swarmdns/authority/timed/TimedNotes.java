@@ -177,11 +177,23 @@ public final class TimedNotes {
   /// an earlier stage, is stopped, because it would otherwise repeat a step.
   public static List<RRsetChange> rewound(Collection<RRsetChange> changes, ZoneNotes current) {
     UnaryOperator<TimedChange> stop =
-        part -> part.stopped("an undo or a rollback has returned it to an earlier state");
+        part ->
+            isAtSameStage(part, current)
+                ? part
+                : part.stopped("an undo or a rollback has returned it to an earlier state");
     return changes.stream()
         .map(
             change -> NoteKind.TIMED.has(change.type()) ? returning(change, current, stop) : change)
         .toList();
+  }
+
+  /// Reverting an extension, for example, repeats no step.
+  private static boolean isAtSameStage(TimedChange part, ZoneNotes current) {
+    return parts(current, part.rrsets().getFirst().key()).stream()
+        .anyMatch(it ->
+            it.id().equals(part.id())
+                && !it.isStopped()
+                && it.header().getStage() == part.header().getStage());
   }
 
   /// Adapts the timed changes that a change of a note brings back.
@@ -189,11 +201,15 @@ public final class TimedNotes {
   /// @param adaptation applied to each part that the current note lacks in this form
   public static RRsetChange returning(
       RRsetChange change, ZoneNotes current, UnaryOperator<TimedChange> adaptation) {
-    var owner = change.owner();
-    int type = change.type();
-    var present = parts(owner, type, current.at(owner).get(type));
-    var parts = new ArrayList<>(parts(owner, type, change.after()));
-    parts.replaceAll(part -> present.contains(part) ? part : adaptation.apply(part));
-    return new RRsetChange(owner, type, change.before(), note(type, parts));
+    var present = parts(current, change.owner(), NoteKind.recordType(change.type()));
+    return adapted(change, part -> present.contains(part) ? part : adaptation.apply(part));
+  }
+
+  /// Adapts each part in the result of a change of a note.
+  static RRsetChange adapted(RRsetChange change, UnaryOperator<TimedChange> adaptation) {
+    var parts =
+        parts(change.owner(), change.type(), change.after()).stream().map(adaptation).toList();
+    return new RRsetChange(
+        change.owner(), change.type(), change.before(), note(change.type(), parts));
   }
 }

@@ -4,8 +4,10 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.proto.StoredTimedChange;
 import io.swarmdns.proto.StoredTimedRRset;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.CanonicalRdata;
 import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.UpdatedRRsets;
 import io.swarmdns.zone.text.RecordTypes;
 import java.nio.ByteBuffer;
@@ -38,6 +40,11 @@ public record TimedRRset(DomainName owner, int type, StoredTimedRRset stored) {
   /// The new data. In a partial change, it has only the added records, and may have none.
   public @Nullable RRsetData after() {
     return stored.hasAfter() ? data(stored.getAfter()) : null;
+  }
+
+  /// Whether records of this type give a name its addresses, directly or as an alias.
+  public static boolean isHostType(int type) {
+    return SourceRecord.DERIVED_TYPES.contains(type) || RrType.isPseudo(type);
   }
 
   boolean isAddition() {
@@ -89,6 +96,13 @@ public record TimedRRset(DomainName owner, int type, StoredTimedRRset stored) {
     return new RRsetData(0, records);
   }
 
+  /// Returns this addition as one that has joined an existing RRset, and has left its TTL alone.
+  TimedRRset joined(int ttlSeconds) {
+    var next = stored.toBuilder().setBefore(message(ttlSeconds, List.of()));
+    next.getAfterBuilder().setTtlSeconds(ttlSeconds);
+    return new TimedRRset(owner, type, next.build());
+  }
+
   /// Returns the new records that the former data lacks.
   public RRsetData added() {
     return new RRsetData(0, without(after(), before()));
@@ -130,7 +144,7 @@ public record TimedRRset(DomainName owner, int type, StoredTimedRRset stored) {
     return ByteBuffer.wrap(folded);
   }
 
-  private boolean changesTtl() {
+  boolean changesTtl() {
     return stored.hasBefore()
         && stored.hasAfter()
         && stored.getBefore().getTtlSeconds() != stored.getAfter().getTtlSeconds();

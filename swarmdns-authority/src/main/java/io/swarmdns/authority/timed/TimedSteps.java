@@ -11,11 +11,13 @@ import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.SourceRecord;
+import io.swarmdns.zone.store.UpdatedRRsets;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -112,6 +114,53 @@ public final class TimedSteps {
                 && current.ttlSeconds() != change.header().getLowerTtlSeconds()));
   }
 
+  /// Returns a running change of an RRset, if the running changes will together leave the given
+  /// data behind.
+  public Optional<TimedChange> leadingTo(UpdatedRRsets.Key key, @Nullable RRsetData data) {
+    var running =
+        TimedNotes.parts(zone.notes(), key).stream()
+            .filter(it -> !it.isStopped() && conflict(it).isEmpty())
+            .toList();
+    if (running.isEmpty()) {
+      return Optional.empty();
+    }
+    var first = running.getFirst().rrsets().getFirst();
+    var outcome = current(first);
+    for (var change : running) {
+      var rrset = change.rrsets().getFirst();
+      outcome =
+          change.isTemporary()
+              ? rrset.transition(outcome, rrset.after(), rrset.before())
+              : rrset.transition(outcome, rrset.before(), rrset.after());
+    }
+    return first.isSame(outcome, data) && !first.isSame(current(first), data)
+        ? Optional.of(running.getFirst())
+        : Optional.empty();
+  }
+
+  /// Returns a running change whose revert will take all addresses and aliases from a name.
+  public Optional<TimedChange> reverting(DomainName name) {
+    var parts = TimedNotes.parts(zone.notes(), new UpdatedRRsets.Key(name, RrType.ANY));
+    if (parts.isEmpty()) {
+      return Optional.empty();
+    }
+    var rrsets = new TreeMap<>(DerivedData.authored(zone, name, lookup));
+    Optional<TimedChange> last = Optional.empty();
+    for (var part : parts) {
+      var rrset = part.rrsets().getFirst();
+      if (TimedRRset.isHostType(rrset.type())
+          && part.isTemporary()
+          && part.isStarted()
+          && !part.isStopped()
+          && conflict(part).isEmpty()) {
+        rrsets.compute(
+            rrset.type(), (_, data) -> rrset.transition(data, rrset.after(), rrset.before()));
+        last = last.filter(it -> it.dueMillis() > part.dueMillis()).or(() -> Optional.of(part));
+      }
+    }
+    return last.filter(_ -> rrsets.keySet().stream().noneMatch(TimedRRset::isHostType));
+  }
+
   /// Stores a new change, and leaves the records unchanged.
   public List<RRsetChange> store(TimedChange change) {
     return edit(change, Optional.of(change), this::current);
@@ -136,12 +185,11 @@ public final class TimedSteps {
     return withPresentTtls(change).advanced().map(next -> new TimedChange(next.header(), rrsets));
   }
 
-  /// Postpones the expiry of the old answers if the switch would now displace records with a longer
-  /// TTL.
+  /// Postpones the expiry of the old answers if these now have a longer TTL.
   public TimedChange withPresentTtls(TimedChange change) {
     return change.isStarted()
         ? change
-        : change.cachedAtLeast(new OldAnswers(zone, hasher, change.rrsets()).displacedSeconds());
+        : change.cachedAtLeast(new OldAnswers(zone, hasher, change.rrsets()).seconds());
   }
 
   /// Records whether an addition joins lasting records, which must not be gone when it is reverted.
@@ -150,14 +198,11 @@ public final class TimedSteps {
       return rrset;
     }
     var current = current(rrset);
-    var stored = rrset.stored().toBuilder();
     if (current == null || !hasLastingRecords(rrset, current)) {
-      stored.clearBefore();
-    } else if (!stored.hasBefore()) {
-      stored.setBefore(TimedRRset.message(current.ttlSeconds(), List.of()));
-      stored.getAfterBuilder().setTtlSeconds(current.ttlSeconds());
+      return new TimedRRset(
+          rrset.owner(), rrset.type(), rrset.stored().toBuilder().clearBefore().build());
     }
-    return new TimedRRset(rrset.owner(), rrset.type(), stored.build());
+    return rrset.before() == null ? rrset.joined(current.ttlSeconds()) : rrset;
   }
 
   /// The records of another temporary change count only if that change has joined lasting records.
@@ -211,7 +256,33 @@ public final class TimedSteps {
 
   /// Ends a change and keeps the present records.
   public List<RRsetChange> confirm(TimedChange change) {
-    return edit(change, Optional.empty(), rrset -> withRestoredTtl(change, rrset));
+    var changes = edit(change, Optional.empty(), rrset -> withRestoredTtl(change, rrset));
+    return change.isStarted()
+        ? changes.stream()
+            .map(it -> NoteKind.TIMED.has(it.type()) ? withLastingRecords(it, change) : it)
+            .toList()
+        : changes;
+  }
+
+  /// The confirmed records count as lasting ones for the other additions to their RRset.
+  private RRsetChange withLastingRecords(RRsetChange note, TimedChange confirmed) {
+    return TimedNotes.adapted(
+        note,
+        other -> {
+          var part = other.rrsets().getFirst();
+          var current = current(part);
+          boolean hasJoined =
+              other.isStarted()
+                  && part.before() == null
+                  && current != null
+                  && !isChallenge(part, current.records())
+                  && confirmed.rrsets().stream()
+                      .anyMatch(
+                          it -> it.key().equals(part.key()) && it.overlap(current, it.after()));
+          return hasJoined && current != null
+              ? new TimedChange(other.header(), List.of(part.joined(current.ttlSeconds())))
+              : other;
+        });
   }
 
   /// Ends a change and reverts its steps. If it has started, it must have no [#revertConflict].

@@ -71,7 +71,18 @@ public record TimedWarnings(ZoneVersion zone, NameHash hasher) {
         .build();
   }
 
-  /// Returns the warnings about overrides that have copied temporary records from the base zone.
+  /// Returns the remark about an overlay's file that has the future data of this zone.
+  public TextProblem staysInherited(TimedChange part) {
+    return about(
+            part,
+            "%s stays inherited, because the file has the data that the base zone's %s leaves behind"
+                .formatted(part.rrsets().getFirst(), part))
+        .setInformational(true)
+        .build();
+  }
+
+  /// Returns the warnings about overrides that have copied temporary or scheduled records from the
+  /// base zone.
   public List<TextProblem> ofOverrides(List<RRsetChange> changes, ZoneNotes base) {
     var warnings = new ArrayList<TextProblem>();
     for (var change : changes) {
@@ -82,15 +93,21 @@ public record TimedWarnings(ZoneVersion zone, NameHash hasher) {
       for (var part : TimedNotes.parts(base, change.owner(), change.type())) {
         var rrset = part.rrsets().getFirst();
 
-        if (part.isTemporary()
-            && part.isStarted()
-            && rrset.overlap(change.after(), rrset.added())) {
-          var message =
-              "%s has %s in the base zone, but the override keeps its records after the revert"
-                  .formatted(rrset, part);
+        boolean isCopied = rrset.overlap(change.after(), rrset.added());
+        if (isCopied && part.isTemporary() && part.isStarted()) {
           warnings.add(
-              about(part, message)
+              about(
+                      part,
+                      "%s has %s in the base zone, but the override keeps its records after the revert"
+                          .formatted(rrset, part))
                   .setAdvice("delete them from the override if they must expire there too")
+                  .build());
+        } else if (isCopied && !part.isStarted()) {
+          warnings.add(
+              about(
+                      part,
+                      "%s has %s in the base zone, but the override serves its records at once"
+                          .formatted(rrset, part))
                   .build());
         }
       }

@@ -72,14 +72,23 @@ public final class OverlayFile {
   ///
   /// @param isIgnored selects the names and types that keep their override marks, whatever the file
   ///   says
-  public ZoneVersion build(int serial, BiPredicate<DomainName, Integer> isIgnored) {
+  /// @param isFutureOfBase selects the differences of a plain file that the base zone will make
+  ///   too, and that therefore override nothing
+  public ZoneVersion build(
+      int serial,
+      BiPredicate<DomainName, Integer> isIgnored,
+      Predicate<RRsetChange> isFutureOfBase) {
     var builder = new OverlayBuilder(base, text, hasher);
     boolean isExport = comments.form() != ExportComments.Form.ZONE;
     if (isExport) {
       comments.ownRRsets().forEach(own -> builder.consider(own.owner(), own.type()));
     }
     Predicate<RRsetChange> byFile =
-        isExport ? this::isOverrideInExport : this::isOverrideInPlainFile;
+        isExport
+            ? this::isOverrideInExport
+            : rrset ->
+                isOverrideInPlainFile(rrset)
+                    && !(comesFromBase(rrset) && isFutureOfBase.test(rrset));
     return builder
         .overriding(rrset -> {
           if (isKeptForTimedChange(rrset)) {
@@ -99,6 +108,12 @@ public final class OverlayFile {
         && current.notes().at(owner).containsKey(NoteKind.TIMED.on(type))
         && OverlayRules.isSame(
             type, DerivedData.authored(current, owner, lookup).get(type), rrset.after());
+  }
+
+  /// Whether the view's clients get the RRset from the base zone so far.
+  private boolean comesFromBase(RRsetChange rrset) {
+    return current.id().equals(base.id())
+        || OverlayRules.isInherited(current, rrset.owner(), rrset.type());
   }
 
   private boolean staysOverride(RRsetChange rrset) {

@@ -99,10 +99,14 @@ public record ChangeWarnings(
       }
       var warnings = Objects.requireNonNull(byZone.get(zone.id()));
       var doomed = Map.<String, TextProblem>of();
-      if (zone.kind() == PlannedZone.Kind.CHANGED) {
-        doomed = input == Input.TIMED_RECORDS ? doomed : steps.ofDoomedSteps(zone);
+      if (zone.exists(Side.BEFORE) && input != Input.TIMED_RECORDS) {
+        doomed = steps.ofDoomedSteps(zone);
         warnings.addAll(doomed.values());
+      }
+      if (zone.exists(Side.AFTER) && zone.kind() != PlannedZone.Kind.INHERITED) {
         warnings.addAll(steps.ofPendingTargets(zone));
+        warnings.addAll(steps.ofOverrides(zone));
+        warnings.addAll(input == Input.TIMED_RECORDS ? List.of() : steps.ofTemporaryTargets(zone));
       }
       if (input != Input.ZONE_FILE) {
         warnings.addAll(ofEdit(zone, doomed.keySet()));
@@ -190,13 +194,6 @@ public record ChangeWarnings(
     }
     var timed = new TimedWarnings(after, context.state().hasher());
     warnings.addAll(timed.of(changes, doomed));
-    if (after.isOverlay()) {
-      try (var base = context.state().leaseInAnyGroup(ZoneId.of(after.origin())).orElse(null)) {
-        if (base != null) {
-          warnings.addAll(timed.ofOverrides(changes, base.get().notes()));
-        }
-      }
-    }
     warnings.addAll(new ViewWarnings(context).ofChanges(after, changes));
     return warnings;
   }

@@ -2,9 +2,11 @@ package io.swarmdns.admin.zone.edit;
 
 import io.swarmdns.admin.guard.LostTargets;
 import io.swarmdns.admin.guard.PlanReview;
+import io.swarmdns.admin.lookup.ClusterView;
 import io.swarmdns.admin.lookup.NameLookups;
 import io.swarmdns.admin.lookup.StoredNames;
 import io.swarmdns.admin.rpc.Diagnostics;
+import io.swarmdns.authority.guard.Dependencies;
 import io.swarmdns.authority.guard.EffectText;
 import io.swarmdns.authority.state.PlannedZone;
 import io.swarmdns.authority.state.PlannedZone.Side;
@@ -16,10 +18,13 @@ import io.swarmdns.authority.timed.forecast.RelatedChanges;
 import io.swarmdns.authority.timed.forecast.StepForecast;
 import io.swarmdns.authority.timed.forecast.StepJudge;
 import io.swarmdns.proto.TextProblem;
+import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.ZoneNotes;
 import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.text.RecordTypes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -103,6 +108,60 @@ public record StepWarnings(StoredNames stored, PlannedZones plan, Predicate<Zone
                 .anyMatch(it -> it.owner().equals(rrset.owner()) && it.type() == rrset.type()))
         .findFirst()
         .map(rrset -> new TimedChange(change.header(), List.of(rrset)));
+  }
+
+  /// Returns the warnings about new references that will stop a revert in another zone.
+  List<TextProblem> ofTemporaryTargets(PlannedZone zone) {
+    var notes = zone.version(Side.AFTER).map(ZoneVersion::notes).orElse(ZoneNotes.NONE);
+    var users =
+        zone.changes().stream()
+            .filter(
+                change -> !notes.at(change.owner()).containsKey(NoteKind.TIMED.on(change.type())))
+            .flatMap(change -> Dependencies.added(change).stream())
+            .filter(user -> !user.isAcmeChallenge() && user.type() != RrType.TXT)
+            .limit(NameLookups.NAMES_MAX)
+            .toList();
+    var view = new ClusterView(stored, plan, Side.AFTER, isReadable);
+    var warnings = new ArrayList<TextProblem>();
+    for (var user : users) {
+      var expiry = view.temporary(zone.id(), user.target()).orElse(null);
+      if (expiry == null || warnings.size() == LISTED_MAX) {
+        continue;
+      }
+      var other = ZoneId.parse(expiry.getZone());
+      if (plan.find(other).isEmpty() && isReadable.test(other)) {
+        var message =
+            "%s: the target %s is temporary until %s, so timed change %s of zone %s will stop"
+                .formatted(
+                    user.owner(),
+                    user.target(),
+                    TimedChange.time(expiry.getRevertMillis()),
+                    expiry.getTimedChange(),
+                    other);
+        warnings.add(
+            Diagnostics.about(TimedWarnings.CODE, zone.id(), message)
+                .setOwner(user.owner().toString())
+                .setType(RecordTypes.name(user.type()))
+                .setAdvice(
+                    "to keep the target, run: swarmctl change confirm %s %s"
+                        .formatted(other, expiry.getTimedChange()))
+                .build());
+      }
+    }
+    return warnings;
+  }
+
+  /// Returns the warnings about overrides that copy the timed records of their base zone.
+  List<TextProblem> ofOverrides(PlannedZone zone) {
+    var overlay = zone.version(Side.AFTER).filter(ZoneVersion::isOverlay).orElse(null);
+    var state = stored.context().state();
+    try (var base =
+        overlay == null ? null : state.leaseInAnyGroup(ZoneId.of(overlay.origin())).orElse(null)) {
+      return overlay == null || base == null
+          ? List.of()
+          : new TimedWarnings(overlay, state.hasher())
+              .ofOverrides(zone.changes(), base.get().notes());
+    }
   }
 
   /// Returns the warnings about the records that timed changes will write, and whose targets the

@@ -19,7 +19,7 @@ final class OmittedTimedChanges {
   static List<TextProblem> remarks(ZoneVersion zone, ExportRequest request) {
     var changes =
         TimedNotes.changes(zone.notes()).stream()
-            .filter(it -> !it.isStopped() && (!it.isStarted() || it.isTemporary()))
+            .filter(it -> !it.isStarted() || it.isTemporary())
             .toList();
     var remarks = new ArrayList<TextProblem>();
     for (var change : changes.subList(0, Math.min(changes.size(), NAMED_MAX))) {
@@ -28,7 +28,7 @@ final class OmittedTimedChanges {
           change.rrsets().getFirst()
               + (further == 0 ? "" : " and " + Plural.of(further, "further RRset"));
       var text =
-          change.isStarted() && !request.getDeclared()
+          change.isStarted() && (change.isStopped() || !request.getDeclared())
               ? "the export has the records of %s for %s, but not their revert"
               : "the export omits %s of %s";
       remarks.add(remark(zone, text.formatted(change, rrsets)));

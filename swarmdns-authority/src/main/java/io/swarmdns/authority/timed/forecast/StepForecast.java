@@ -21,9 +21,12 @@ import java.util.Set;
 /// @param request the request that leads to `zone`; empty if no request is being judged
 /// @param zone must be published or belong to no store, and stay alive
 public record StepForecast(StepJudge judge, PlannedZones request, ZoneVersion zone) {
-  /// The order in which steps run.
+  /// The order in which steps run. At the same time, additions precede other steps, so that no
+  /// RRset is empty in between.
   public static final Comparator<TimedChange> DUE_FIRST =
-      Comparator.<TimedChange>comparingLong(TimedChange::dueMillis).thenComparing(TimedChange::id);
+      Comparator.<TimedChange>comparingLong(TimedChange::dueMillis)
+          .thenComparing(change -> change.isStarted() || !change.isAddition())
+          .thenComparing(TimedChange::id);
 
   /// Returns the reasons why timed changes will stop, by their IDs.
   ///

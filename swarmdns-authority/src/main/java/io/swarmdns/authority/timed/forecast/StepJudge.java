@@ -44,6 +44,21 @@ public record StepJudge(
     }
   }
 
+  /// Returns why the guards refuse the next step, without the records of other zones that the
+  /// leader's text may name.
+  ///
+  /// @param zone a published version
+  public Optional<String> refusal(ZoneVersion zone, TimedChange change)
+      throws InterruptedException {
+    var edit = new TimedSteps(zone, state.hasher()).advance(change);
+    try (var present = new PlannedZones(state);
+        var plan = present.then(zone, edit)) {
+      return refusals(plan, zone, change, edit).stream()
+          .findFirst()
+          .map(it -> "guard %s: %s".formatted(it.getGuard(), it.getReason()));
+    }
+  }
+
   /// The reason is stored in the zone, so it must not reveal the records of another zone.
   Optional<String> neededName(
       PlannedZones plan, ZoneId zone, TimedChange change, List<RRsetChange> edit) {

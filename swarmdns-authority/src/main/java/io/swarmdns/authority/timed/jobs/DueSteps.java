@@ -3,6 +3,7 @@ package io.swarmdns.authority.timed.jobs;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.jobs.JobContext;
+import io.swarmdns.authority.settings.Guard;
 import io.swarmdns.authority.state.ChangeSources;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.Submissions;
@@ -204,8 +205,22 @@ final class DueSteps {
     return false;
   }
 
+  /// All readers of the zone see the reason, but the text of the guard in-use can name the records
+  /// of any zone that the author may read.
+  private String reason(ZoneVersion zone, TimedChange change, EditOutcome outcome)
+      throws InterruptedException {
+    boolean isInUse =
+        outcome instanceof EditOutcome.Rejected(var refused)
+            && refused.getProblemsList().stream()
+                .anyMatch(it -> it.getCode().equals("guard-" + Guard.IN_USE));
+    return isInUse
+        ? judge.refusal(zone, change).orElse("guard " + Guard.IN_USE + "; see swarmctl status")
+        : outcome.text();
+  }
+
   /// Returns empty if a user has changed or ended the timed change in the meantime.
-  private Optional<Attempt> fallback(Attempt rejected, EditOutcome outcome) {
+  private Optional<Attempt> fallback(Attempt rejected, EditOutcome outcome)
+      throws InterruptedException {
     var change = rejected.change();
     try (var zone = group.store().lease(id).orElse(null)) {
       if (zone == null
@@ -214,7 +229,11 @@ final class DueSteps {
       }
       if (rejected.action() == Action.ADVANCE) {
         return Optional.of(
-            submit(zone.get(), change, Action.STOP, "the step was refused: " + outcome.text()));
+            submit(
+                zone.get(),
+                change,
+                Action.STOP,
+                "the step was refused: " + reason(zone.get(), change, outcome)));
       }
       var next = rejected.action() == Action.REVOKE ? Action.STOP : Action.HOLD;
       return Optional.of(submit(zone.get(), change, next, rejected.reason()));
