@@ -11,7 +11,7 @@ import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.authority.guard.TargetStates;
 import io.swarmdns.authority.state.ZoneTargetLookup;
 import io.swarmdns.authority.submit.GroupContext;
-import io.swarmdns.authority.timed.TimedSteps;
+import io.swarmdns.authority.timed.TimedOutcomes;
 import io.swarmdns.proto.NameLookup;
 import io.swarmdns.proto.NameLookupReply;
 import io.swarmdns.proto.NameLookupReply.TargetState;
@@ -138,7 +138,7 @@ public final class NameLookups {
     if (zone.notes().at(name).isEmpty()) {
       return state;
     }
-    return new TimedSteps(zone, group.store().hasher())
+    return new TimedOutcomes(zone, group.store().hasher())
         .reverting(name)
         .map(change ->
             TemporaryName.newBuilder()

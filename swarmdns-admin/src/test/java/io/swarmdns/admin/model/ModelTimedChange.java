@@ -109,32 +109,17 @@ record ModelTimedChange(
 
   /// Returns the change after the records of another one in its RRset were confirmed.
   ModelTimedChange joined() {
-    return new ModelTimedChange(
-        key,
-        before,
-        after,
-        isPartial,
-        startMillis,
-        endMillis,
-        lowersTtl,
-        stage,
-        isStopped,
-        stage == Stage.STARTED);
+    return with(isStopped, stage == Stage.STARTED);
   }
 
   /// Returns the change after it was stopped without a change of the TTL.
   ModelTimedChange held() {
+    return with(true, joinsRecords);
+  }
+
+  private ModelTimedChange with(boolean stops, boolean joins) {
     return new ModelTimedChange(
-        key,
-        before,
-        after,
-        isPartial,
-        startMillis,
-        endMillis,
-        lowersTtl,
-        stage,
-        true,
-        joinsRecords);
+        key, before, after, isPartial, startMillis, endMillis, lowersTtl, stage, stops, joins);
   }
 
   /// Runs the next step, or stops the change.

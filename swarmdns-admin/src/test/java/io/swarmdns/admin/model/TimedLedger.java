@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Remembers what the timed changes of a [TimedRun] have promised, and checks the zone and its
-/// history against these promises.
+/// Records the promises of the timed changes in a [TimedRun], and checks the zone and its history
+/// against these promises.
 final class TimedLedger {
   private static final Set<String> ADDRESS_TYPES = Set.of("A", "CNAME");
 

@@ -158,9 +158,9 @@ public final class PlannedZones implements AutoCloseable {
     add(after.id(), kind, Optional.of(changes), () -> new Versions(branch(after, inverse), after));
   }
 
-  /// Returns the plan of a further edit, whose old versions are the results of this plan. Its
-  /// changes include those of this plan, because the stored zones may lack them. Close it before
-  /// this plan.
+  /// Returns the plan of a further edit, whose old versions are the results of this plan. The new
+  /// plan also lists the earlier changes, because the stored zones may lack them. It must be closed
+  /// before this plan.
   ///
   /// @param current the zone after this plan; must outlive the result
   /// @param changes without derived data

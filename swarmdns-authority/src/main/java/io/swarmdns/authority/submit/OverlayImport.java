@@ -1,7 +1,7 @@
 package io.swarmdns.authority.submit;
 
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.authority.timed.TimedSteps;
+import io.swarmdns.authority.timed.TimedOutcomes;
 import io.swarmdns.authority.timed.TimedWarnings;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningPlan;
@@ -67,7 +67,7 @@ record OverlayImport(ImportBase target, GroupState state, ExportComments comment
   /// An override would publish the result of the base zone's timed change early.
   private boolean isFutureOfBase(ZoneVersion base, RRsetChange rrset) {
     var change =
-        new TimedSteps(base, state.hasher())
+        new TimedOutcomes(base, state.hasher())
             .leadingTo(new UpdatedRRsets.Key(rrset.owner(), rrset.type()), rrset.after());
     change.ifPresent(it ->
         target.foreign().addRemark(new TimedWarnings(base, state.hasher()).staysInherited(it)));

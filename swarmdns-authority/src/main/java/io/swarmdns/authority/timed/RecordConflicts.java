@@ -116,7 +116,7 @@ public final class RecordConflicts {
   }
 
   /// Returns the changes that let each ALIAS record supply exactly the address family that has no
-  /// records of its own.
+  /// authored records.
   List<RRsetChange> aliasFamilies() {
     var marks = new ArrayList<RRsetChange>();
     changed.forEach((owner, rrsets) ->

@@ -1,53 +1,37 @@
 package io.swarmdns.authority.timed;
 
-import io.swarmdns.authority.guard.Dependencies;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
-import io.swarmdns.zone.name.RrType;
-import io.swarmdns.zone.store.DerivedData;
-import io.swarmdns.zone.store.DynamicMarks;
-import io.swarmdns.zone.store.OverlayRules;
-import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.UpdatedRRsets;
 import io.swarmdns.zone.store.ZoneVersion;
-import io.swarmdns.zone.text.RecordTypes;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
-/// Decides what the import of a zone file does to the RRsets of timed changes. Their data stays as
-/// it is, even if the change has stopped, so that no file publishes anything early. A file may have
-/// the served data, or the data that the change will leave behind. The caller must keep both
-/// versions alive during the constructor.
+/// Compares a zone file with the RRsets of timed changes. Their data stays as it is, even if the
+/// change has stopped, so that no file publishes anything early. A file may have the served data,
+/// or the data that the change will leave behind. The caller must keep both versions alive during
+/// the constructor.
 public final class TimedImport {
   private static final int WARNINGS_MAX = 20;
   private static final int NAMED_MAX = 5;
 
-  private final ZoneVersion text;
   private final ZoneVersion current;
   private final Text form;
-  private final OwnerLookup lookup;
+  private final RetainedRRsets retained;
   private final TimedSteps steps;
-  private final Map<UpdatedRRsets.Key, RRsetChange> kept = new LinkedHashMap<>();
   private final List<TextProblem> warnings = new ArrayList<>();
   private final Set<UpdatedRRsets.Key> unapplied = new HashSet<>();
   private final Set<UpdatedRRsets.Key> unconfirmed = new HashSet<>();
-
-  /// The shared RRsets that stay as a whole, because the file has only records that are not due
-  /// yet.
-  private final Set<UpdatedRRsets.Key> emptied = new HashSet<>();
 
   private final List<RRsetChange> changes;
   private final Optional<String> conflict;
@@ -68,135 +52,34 @@ public final class TimedImport {
       ZoneVersion current,
       BiPredicate<DomainName, Integer> isIgnored,
       NameHash hasher) {
-    this.text = text;
+
     this.form = form;
     this.current = current;
-    lookup = new OwnerLookup(hasher);
+    retained = new RetainedRRsets(text, current, hasher);
     steps = new TimedSteps(current, hasher);
     var held = new LinkedHashMap<TimedChange, List<TimedRRset>>();
     for (var change : TimedNotes.changes(current.notes())) {
       var rrsets =
           change.rrsets().stream().filter(it -> !isIgnored.test(it.owner(), it.type())).toList();
-      rrsets.forEach(this::keep);
+      rrsets.forEach(retained::keep);
       held.put(change, rrsets);
     }
     held.forEach((change, rrsets) -> warnings.add(warning(change, rrsets).build()));
-    keepTargets();
-    changes = new ArrayList<>(kept.values());
-    changes.removeIf(it -> Objects.equals(it.before(), it.after()));
+    warnings.addAll(retained.keepTargets());
+    changes = new ArrayList<>(retained.changes());
     var conflicts = new RecordConflicts(text, changes, hasher);
     conflict = conflicts.ofSources();
     changes.addAll(conflicts.aliasFamilies());
   }
 
-  private @Nullable RRsetData inFile(TimedRRset rrset) {
-    return DerivedData.authored(text, rrset.owner(), lookup).get(rrset.type());
-  }
-
-  private boolean isDynamic(TimedRRset rrset) {
-    return DynamicMarks.has(current, rrset.owner(), rrset.type());
-  }
-
-  private void keep(TimedRRset rrset) {
-    var inFile = inFile(rrset);
-    var next = steps.current(rrset);
-    if (rrset.isPartial() && (inFile != null || !isDynamic(rrset))) {
-      var shared = shared(rrset);
-      if (inFile != null && shared == null && next != null) {
-        emptied.add(rrset.key());
-      } else {
-        next = shared;
-      }
-    }
-    kept.put(rrset.key(), new RRsetChange(rrset.owner(), rrset.type(), inFile, next));
-  }
-
-  /// Returns the file's data for a shared RRset, in which the records of all timed changes stay
-  /// present or absent.
-  private @Nullable RRsetData shared(TimedRRset rrset) {
-    var served = steps.current(rrset);
-    var inFile = inFile(rrset);
-    var records = rrset.without(inFile, null);
-    var ttlSource = inFile == null ? served : inFile;
-    for (var change : TimedNotes.parts(current.notes(), rrset.key())) {
-      var part = change.rrsets().getFirst();
-      records = new ArrayList<>(part.without(new RRsetData(0, records), part.ownRecords()));
-      records.addAll(part.ownRecordsIn(served));
-      ttlSource = served != null && ownsTtl(change, part) ? served : ttlSource;
-    }
-    return records.isEmpty() || ttlSource == null
-        ? null
-        : RRsetData.of(rrset.type(), ttlSource.ttlSeconds(), records);
-  }
-
-  /// Whether a change that shares its RRset sets the TTL.
-  private static boolean ownsTtl(TimedChange change, TimedRRset rrset) {
-    return rrset.changesTtl() || (change.isStarted() && rrset.before() == null);
-  }
-
-  /// Keeps the addresses that the retained records need, because the file may describe a later
-  /// state.
-  private void keepTargets() {
-    var open = new ArrayDeque<>(kept.values());
-    while (!open.isEmpty()) {
-      for (var user : Dependencies.added(open.remove())) {
-        for (var target : omittedHostRecords(user.target())) {
-          if (kept.putIfAbsent(new UpdatedRRsets.Key(target.owner(), target.type()), target)
-              == null) {
-            open.add(target);
-            var message =
-                "%s %s stays although the file omits it, because %s %s still needs it until its timed change has ended"
-                    .formatted(
-                        target.owner(),
-                        RecordTypes.name(target.type()),
-                        user.owner(),
-                        RecordTypes.name(user.type()));
-            warnings.add(
-                TextProblem.newBuilder()
-                    .setCode(TimedWarnings.CODE)
-                    .setZone(current.id().toString())
-                    .setOwner(target.owner().toString())
-                    .setType(RecordTypes.name(target.type()))
-                    .setMessage(message)
-                    .setAdvice("repeat the import after that")
-                    .build());
-          }
-        }
-      }
-    }
-  }
-
-  /// Returns the changes that restore the address records or the alias of a name, if the file has
-  /// neither.
-  private List<RRsetChange> omittedHostRecords(DomainName name) {
-    var omitted = new ArrayList<RRsetChange>();
-    if (name.isAtOrBelow(current.origin())) {
-      var inFile = DerivedData.authored(text, name, lookup).keySet();
-      DerivedData.authored(current, name, lookup)
-          .forEach((type, data) -> {
-            boolean fits =
-                type == RrType.CNAME
-                    ? inFile.isEmpty()
-                    : inFile.stream().noneMatch(TimedRRset::isHostType);
-            if (TimedRRset.isHostType(type)
-                && fits
-                && !DynamicMarks.has(current, name, type)
-                && !OverlayRules.isInherited(current, name, type)) {
-              omitted.add(new RRsetChange(name, type, null, data));
-            }
-          });
-    }
-    return omitted;
-  }
-
   /// Whether the file agrees with the data, as far as the RRset belongs to the change.
   private boolean fileHas(TimedChange change, TimedRRset rrset, @Nullable RRsetData data) {
-    var inFile = inFile(rrset);
+    var inFile = retained.inFile(rrset);
     if (!rrset.isPartial()) {
       return rrset.isSame(inFile, data);
     }
     boolean hasOtherTtl =
-        ownsTtl(change, rrset)
+        RetainedRRsets.ownsTtl(change, rrset)
             && inFile != null
             && data != null
             && inFile.ttlSeconds() != data.ttlSeconds();
@@ -213,10 +96,10 @@ public final class TimedImport {
 
   /// A file that omits an RRset requests no data for it.
   private boolean hasOtherData(TimedChange change, TimedRRset rrset, boolean willFinish) {
-    if (inFile(rrset) == null) {
+    if (retained.inFile(rrset) == null) {
       return false;
     }
-    if (emptied.contains(rrset.key())) {
+    if (retained.keepsOtherRecords(rrset)) {
       return true;
     }
     if (form == Text.EDITED_EXPORT) {
@@ -230,16 +113,16 @@ public final class TimedImport {
   private boolean isOmitted(TimedChange change, TimedRRset rrset) {
     var outcome = change.isTemporary() ? rrset.before() : rrset.after();
     boolean isWanted = form == Text.FILE && !change.isStopped() && fileHas(change, rrset, outcome);
-    return inFile(rrset) == null
+    return retained.inFile(rrset) == null
         && !fileHasServedData(change, rrset)
         && !isWanted
-        && !isDynamic(rrset)
+        && !retained.isDynamic(rrset)
         && !isLeftToBase(rrset);
   }
 
   /// The file of an overlay may omit an inherited RRset.
   private boolean isLeftToBase(TimedRRset rrset) {
-    return rrset.stored().getInherited() && inFile(rrset) == null;
+    return rrset.stored().getInherited() && retained.inFile(rrset) == null;
   }
 
   private TextProblem.Builder warning(TimedChange change, List<TimedRRset> rrsets) {
@@ -262,7 +145,8 @@ public final class TimedImport {
       }
       var declared =
           rrsets.stream()
-              .filter(it -> fileHas(change, it, it.after()) && !isLeftToBase(it) && !isDynamic(it))
+              .filter(it ->
+                  fileHas(change, it, it.after()) && !isLeftToBase(it) && !retained.isDynamic(it))
               .toList();
       if (change.isTemporary() && change.isStarted() && !declared.isEmpty()) {
         declared.forEach(rrset -> unconfirmed.add(rrset.key()));

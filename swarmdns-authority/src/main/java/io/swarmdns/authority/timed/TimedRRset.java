@@ -108,7 +108,7 @@ public record TimedRRset(DomainName owner, int type, StoredTimedRRset stored) {
     return new RRsetData(0, without(after(), before()));
   }
 
-  /// Returns those of the [#ownRecords] that the data has.
+  /// Returns the records of the data that are among the [#ownRecords].
   public List<byte[]> ownRecordsIn(@Nullable RRsetData data) {
     return without(data, new RRsetData(0, without(data, ownRecords())));
   }

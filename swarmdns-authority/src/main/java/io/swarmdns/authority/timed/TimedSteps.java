@@ -11,13 +11,11 @@ import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.SourceRecord;
-import io.swarmdns.zone.store.UpdatedRRsets;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -112,53 +110,6 @@ public final class TimedSteps {
         && (current == null
             || (current.ttlSeconds() != after.ttlSeconds()
                 && current.ttlSeconds() != change.header().getLowerTtlSeconds()));
-  }
-
-  /// Returns a running change of an RRset, if the running changes will together leave the given
-  /// data behind.
-  public Optional<TimedChange> leadingTo(UpdatedRRsets.Key key, @Nullable RRsetData data) {
-    var running =
-        TimedNotes.parts(zone.notes(), key).stream()
-            .filter(it -> !it.isStopped() && conflict(it).isEmpty())
-            .toList();
-    if (running.isEmpty()) {
-      return Optional.empty();
-    }
-    var first = running.getFirst().rrsets().getFirst();
-    var outcome = current(first);
-    for (var change : running) {
-      var rrset = change.rrsets().getFirst();
-      outcome =
-          change.isTemporary()
-              ? rrset.transition(outcome, rrset.after(), rrset.before())
-              : rrset.transition(outcome, rrset.before(), rrset.after());
-    }
-    return first.isSame(outcome, data) && !first.isSame(current(first), data)
-        ? Optional.of(running.getFirst())
-        : Optional.empty();
-  }
-
-  /// Returns a running change whose revert will take all addresses and aliases from a name.
-  public Optional<TimedChange> reverting(DomainName name) {
-    var parts = TimedNotes.parts(zone.notes(), new UpdatedRRsets.Key(name, RrType.ANY));
-    if (parts.isEmpty()) {
-      return Optional.empty();
-    }
-    var rrsets = new TreeMap<>(DerivedData.authored(zone, name, lookup));
-    Optional<TimedChange> last = Optional.empty();
-    for (var part : parts) {
-      var rrset = part.rrsets().getFirst();
-      if (TimedRRset.isHostType(rrset.type())
-          && part.isTemporary()
-          && part.isStarted()
-          && !part.isStopped()
-          && conflict(part).isEmpty()) {
-        rrsets.compute(
-            rrset.type(), (_, data) -> rrset.transition(data, rrset.after(), rrset.before()));
-        last = last.filter(it -> it.dueMillis() > part.dueMillis()).or(() -> Optional.of(part));
-      }
-    }
-    return last.filter(_ -> rrsets.keySet().stream().noneMatch(TimedRRset::isHostType));
   }
 
   /// Stores a new change, and leaves the records unchanged.
@@ -385,7 +336,7 @@ public final class TimedSteps {
   }
 
   /// Returns the RRset as a zone file would list it.
-  public @Nullable RRsetData current(TimedRRset rrset) {
+  @Nullable RRsetData current(TimedRRset rrset) {
     return DerivedData.authored(zone, rrset.owner(), lookup).get(rrset.type());
   }
 }

@@ -91,7 +91,8 @@ public final class TimedChangeJob implements GroupEvents.Listener {
       }
       var services = group.state().guardServices().orElse(null);
       if (services == null) {
-        return RETRY; // The node is still starting.
+        TaskMonitor.failRun("the admin service has not started yet");
+        return RETRY;
       }
       // The problems are shown to the readers of this zone, so they must not name the records of
       // other zones.
