@@ -82,7 +82,7 @@ test("the draft and the previews show the findings that a change would add, in a
   await showTab("History");
   await see("gone A");
   await click(/^Undo serial/);
-  await see("lists.marked.example.: the target gone.marked.example. does not exist", dialog);
+  await see("lists.marked.example.: MX target gone.marked.example.", dialog);
   await page.keyboard.press("Escape");
 
   await showTab("Records");

@@ -128,10 +128,8 @@ final class ViewFilesIT {
     var file = Files.writeString(directory.resolve(own + ".zone"), ctl("zone export " + own));
     ctl("zone import --overlay " + file);
     ctl("record set leases.test www A 192.0.2.1");
-    assertFalse(
-        Files.readString(
-                Files.writeString(file, ctl("zone export --differences --without-updates " + own)))
-            .contains("pc"));
+    ctl("zone export --differences --without-updates " + own + " --file " + file);
+    assertFalse(Files.readString(file).contains("pc"));
     ctl("apply --yes " + file);
     assertEquals("pc=10.0.0.7 www=192.0.2.1", addresses(own));
     ctl("record set " + own + " migrated DHCID AAIBY2/A");
