@@ -15,6 +15,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests how `zone import` and `apply` select, convert and merge files.
 class ZoneImportCommandTest {
@@ -131,6 +134,46 @@ class ZoneImportCommandTest {
     var export = write("c.test.zone", APEX + "www 1 A 192.0.2.1 ; cf_tags=cf-proxied:true\n");
     assertEquals(3, cli.run("zone", "import", export, "--strict").code());
     assertEquals(List.of(), cluster.imports);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "db.192.168.1, 192.168.1., ends in a number",
+    "db.local, local., has only one label",
+    "lan.zone, lan., has only one label"
+  })
+  void anUnlikelyZoneNameFromAFileNameCausesAWarning(String name, String zone, String reason)
+      throws IOException {
+    write("zones/" + name, APEX);
+    var run = cli.run("apply", path("zones"), "--yes", "--suffix", "*", "--strict");
+    assertEquals(3, run.code());
+    assertTrue(
+        run.err().contains(zone + " was derived from the file name " + name + ", and " + reason),
+        run.err());
+    assertEquals(List.of(), cluster.imports);
+    write("zones/" + name, "$ORIGIN " + zone + "\n" + APEX);
+    assertEquals(0, cli.run("apply", path("zones"), "--yes", "--suffix", "*", "--strict").code());
+  }
+
+  @Test
+  void theNameOfASingleFileIsCheckedUnlessTheZoneIsGiven() throws IOException {
+    var file = write("internal.zone", APEX);
+    assertEquals(3, cli.run("zone", "import", file, "--strict").code());
+    assertEquals(0, cli.run("zone", "import", "internal", file, "--strict").code());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"$ORIGIN b.test.\n@", "$ORIGIN .\nb.test", "$ORIGIN b.test.\n$TTL 1\n", "b.test."})
+  void theRejectionOfAFileWithAnotherZoneShowsTheImportCommand(String start) throws IOException {
+    var file = write("my zones/a.test.zone", start + " 60 SOA ns h 1 1 1 1 1\nx TXT BAD\n");
+    write("my zones/c.test.zone", "$ORIGIN C.test.\n" + APEX + "x TXT BAD\n");
+    var run = cli.run("apply", path("my zones"), "--yes");
+    assertEquals(3, run.code());
+    var command = "swarmctl zone import b.test. '" + file + "'";
+    assertTrue(run.err().contains(command), run.err());
+    assertFalse(run.err().contains("c.test.zone was read as"), run.err());
+    assertTrue(cli.run("zone", "import", "a.test", file).err().contains(command));
   }
 
   private void writeZoneDirectory() throws IOException {

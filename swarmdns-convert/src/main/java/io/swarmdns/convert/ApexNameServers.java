@@ -44,25 +44,29 @@ final class ApexNameServers {
   /// Returns the records that a merge adopts.
   ///
   /// @param hasSoa whether the file is the export of a whole zone
-  List<ImportedRecord> toMerge(boolean hasSoa) {
+  /// @param current returns the zone's name servers, which stand in for missing defaults
+  List<ImportedRecord> toMerge(boolean hasSoa, Supplier<List<String>> current) {
     if (records.isEmpty()) {
       return List.of();
     }
     var own = defaultNames();
+    var ownKind = own.isEmpty() ? "its current name servers" : "the default name servers";
+    if (own.isEmpty() && !source.isFromProvider()) {
+      own = current.get().stream().map(DomainName::parse).toList();
+    }
     var foreign = foreign(own);
-    boolean lacksDefaults =
-        !own.isEmpty() && records.stream().map(ApexNameServers::target).noneMatch(own::contains);
-    if (source.isFromProvider() || (lacksDefaults && hasSoa)) {
+    boolean lacksOwn = records.stream().map(ApexNameServers::target).noneMatch(own::contains);
+    if (source.isFromProvider() || (lacksOwn && hasSoa)) {
       warn(
           foreign,
           "the NS records for the provider's servers are skipped: ",
           source.isFromProvider() ? "" : "to use these servers, run swarmctl record set ZONE @ NS");
       return records.stream().filter(record -> !foreign.contains(record)).toList();
     }
-    if (lacksDefaults) {
+    if (lacksOwn) {
       warn(
           foreign,
-          "the zone's NS records are replaced with servers other than the default name servers: ",
+          "the zone's NS records are replaced with servers other than " + ownKind + ": ",
           "remove these records from the file if they name the former provider");
     }
     return records;

@@ -12,6 +12,7 @@ import com.google.gson.stream.JsonToken;
 import com.google.gson.stream.MalformedJsonException;
 import io.swarmdns.zone.name.AsciiNames;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ServiceInstanceNames;
 import io.swarmdns.zone.steer.Target;
 import io.swarmdns.zone.text.Problems;
 import java.io.EOFException;
@@ -127,7 +128,8 @@ record Route53Reader(
   }
 
   private void readRecordSet(JsonObject set, int line) {
-    var owner = DomainName.parse(AsciiNames.of(withDecimalEscapes(text(set, "Name"))));
+    var name = ServiceInstanceNames.escape(withDecimalEscapes(text(set, "Name")), ".");
+    var owner = DomainName.parse(AsciiNames.of(name));
     var type = text(set, "Type");
     var others =
         set.keySet().stream()

@@ -41,6 +41,12 @@ final class TableReader implements NameInput.AmbiguityResolver {
       Map.of("MX", 1, "HTTPS", 1, "SVCB", 1, "URI", 2, "SRV", 3);
 
   private static final Pattern OWNER = Pattern.compile("[@*]|(\\*\\.)?[\\w\\\\][\\w./\\\\-]*");
+
+  /// Matches a name that ends in two host name labels, of which the last could be a top-level
+  /// domain. New top-level domains appear every year, so no list of them is used.
+  private static final Pattern DOMAIN_AT_END =
+      Pattern.compile("(^|\\.)[a-z0-9][a-z0-9-]*\\.(?<last>[a-z]{2,}|xn--[a-z0-9-]+)$");
+
   private static final Pattern FORMULA =
       Pattern.compile("#[A-Z/0]+[?!]|#N/A|=.*|\\d[.,]\\d+E\\+\\d+");
 
@@ -51,6 +57,7 @@ final class TableReader implements NameInput.AmbiguityResolver {
   private final Problems problems;
   private final NameInput names;
   private final Set<String> reported = new HashSet<>();
+  private final Set<String> relativeSuffixes = new HashSet<>();
   private List<String> titles = List.of();
   private List<String> cells = List.of();
   private int line;
@@ -213,11 +220,14 @@ final class TableReader implements NameInput.AmbiguityResolver {
       throw invalid(name, "is not a valid name");
     }
     var owner = NameInput.absolute(name, names.zone());
-    var suffix = name.substring(Math.max(0, name.lastIndexOf('.'))).toLowerCase(Locale.ROOT);
-    if (suffix.startsWith(".")
-        && (names.zone().endsWith(suffix + ".")
-            || Set.of(".com", ".net", ".org").contains(suffix))) {
-      warn(name + " looks like a name in another zone, but is read as " + owner);
+    var domain = DOMAIN_AT_END.matcher(name.toLowerCase(Locale.ROOT));
+    if (domain.find() && relativeSuffixes.add(domain.group("last"))) {
+      problems.warning(
+          text.name(),
+          line,
+          "%s looks like a name in another zone, but is read as %s; so are all further names that end in .%s"
+              .formatted(name, owner, domain.group("last")),
+          "remove the rows of other zones, and write the other names in full");
     }
     return owner;
   }

@@ -139,7 +139,9 @@ public final class ZoneConverter {
   }
 
   /// Returns the operations that replace the RRsets in the file and leave all others unchanged.
-  public Conversion<Operations> merge() throws IOException {
+  ///
+  /// @param zoneNameServers returns the targets of the zone's NS records, if the file needs them
+  public Conversion<Operations> merge(Supplier<List<String>> zoneNameServers) throws IOException {
     var rrsets = new MergedRRsets(zone.origin(), problems);
     var missingDots = new MissingDots(zone.origin());
     Consumer<ImportedRecord> merged =
@@ -164,7 +166,7 @@ public final class ZoneConverter {
         merged.accept(record);
       }
     });
-    nameServers.toMerge(soa != null).forEach(merged);
+    nameServers.toMerge(soa != null, zoneNameServers).forEach(merged);
     ExportComments.checkMerge(zone, source.name(), problems);
     var operations = Operations.newBuilder();
     for (var rrset : rrsets.rrsets()) {

@@ -138,7 +138,7 @@ class Route53RoutingTest {
     var converter =
         new ZoneConverter(
             new ImportSource(file, "file"), ZoneId.parse("a.test."), List.of(), List::of);
-    var merged = converter.merge();
+    var merged = converter.merge(List::of);
     problems =
         Stream.concat(merged.errors().stream(), merged.warnings().stream())
             .map(TextProblem::getMessage)

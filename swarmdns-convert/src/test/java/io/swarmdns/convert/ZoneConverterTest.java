@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.proto.Operations;
 import io.swarmdns.proto.TextProblem;
+import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -17,6 +18,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ZoneConverterTest {
@@ -24,6 +26,7 @@ class ZoneConverterTest {
 
   @TempDir Path directory;
   private List<String> defaultNameServers = List.of();
+  private final List<String> zoneNameServers = List.of("ns.current.test.");
 
   @ParameterizedTest
   @ValueSource(strings = {",", ";", "\t"})
@@ -41,7 +44,7 @@ class ZoneConverterTest {
             .replace("|", separator)
             .replace("\n", "\r\n");
     for (var charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
-      var merged = converter("a.test.", table.getBytes(charset)).merge();
+      var merged = converter("a.test.", table.getBytes(charset)).merge(() -> zoneNameServers);
       assertRecords(
           merged,
           "a.test. 3600 MX 10 mail.b.test.",
@@ -108,7 +111,8 @@ class ZoneConverterTest {
         "db.a.test. - AAAA 2001:db8::1");
     assertProblems(merge(hosts).warnings(), "1 one machine", "4 outside");
     assertRecords(
-        converter("2.0.192.in-addr.arpa.", hosts.getBytes(StandardCharsets.UTF_8)).merge(),
+        converter("2.0.192.in-addr.arpa.", hosts.getBytes(StandardCharsets.UTF_8))
+            .merge(() -> zoneNameServers),
         "1.2.0.192.in-addr.arpa. - PTR db.a.test.",
         "2.2.0.192.in-addr.arpa. - PTR web.b.test.");
     assertProblems(converter(hosts).writeZoneFile(new StringWriter()).errors(), "0 no SOA");
@@ -245,6 +249,78 @@ class ZoneConverterTest {
   }
 
   @Test
+  void withoutDefaultsTheZonesNameServersRevealThoseOfAProvider() throws IOException {
+    var records = "@ 60 A 192.0.2.1\n@ 60 NS ns1.hoster.test.\n";
+    var export = merge(SOA + records);
+    assertRecords(export, "a.test. 60 A 192.0.2.1");
+    assertProblems(export.warnings(), "1 SOA", "3 skipped: ns1.hoster.test.");
+    assertProblems(merge(records).warnings(), "2 other than its current name servers");
+    var extended = merge(SOA + records + "@ 60 NS NS.current.test.\n");
+    assertRecords(
+        extended,
+        "a.test. 60 A 192.0.2.1",
+        "a.test. 60 NS ns1.hoster.test.",
+        "a.test. 60 NS NS.current.test.");
+    assertProblems(extended.warnings(), "1 SOA");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"www.shop.de", "shop.berlin", "*.Shop.CO.uk", "_dmarc.shop.com", "a.\u0440\u0444"})
+  void aNameInATableThatCouldBelongToAnotherZoneIsReportedOnce(String name) throws IOException {
+    var table = "name,type,value\n%s,TXT,a\n%1$s,TXT,b\n".formatted(name);
+    assertProblems(merge(table).warnings(), "2 looks like a name in another zone");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "www",
+        "www.shop.a.test",
+        "*.shop",
+        "s1._domainkey.mail",
+        "_sip._tcp",
+        "db.dc1",
+        "1.2"
+      })
+  void otherNamesInATableCauseNoWarning(String name) throws IOException {
+    assertProblems(merge("name,type,value\n" + name + ",TXT,a\n").warnings());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          B\u00fcro._ipp._tcp                    | B\\195\\188ro._ipp._tcp.a.test.
+          1\\032B\\\u00fcro._IPP._TCP.a.test.    | 1\\032B\\195\\188ro._IPP._TCP.a.test.
+          Stra\u00dfe\\.1._ipp._udp              | Stra\\195\\159e\\.1._ipp._udp.a.test.
+          \u00fc._sub._ipp._tcp                  | \\195\\188._sub._ipp._tcp.a.test.
+          \u00fc._ipp._tcp.b\u00fcro             | \\195\\188._ipp._tcp.xn--bro-hoa.a.test.
+          _ipp._tcp.b\u00fcro                    | _ipp._tcp.xn--bro-hoa.a.test.
+          b\u00fcro._tcp                         | xn--bro-hoa._tcp.a.test.
+          """)
+  void onlyTheInstanceNameOfAServiceKeepsItsUtf8Bytes(String name, String expected)
+      throws IOException {
+    var absolute = name.endsWith(".") ? name : name + ".a.test.";
+    var record = "x.a.test. 60 PTR " + expected;
+    assertRecords(merge("x 60 PTR " + name + "\n"), record);
+    assertRecords(merge("name,ttl,type,value\nx,60,PTR," + absolute + "\n"), record);
+    for (var text : List.of("%s TXT a\n", "name,type,value\n%s,TXT,a\n")) {
+      var set = merge(text.formatted(absolute)).content().getOperations(0).getSet();
+      assertEquals(DomainName.parse(expected), DomainName.parse(set.getOwner()));
+    }
+  }
+
+  @Test
+  void theServiceOfAnInstanceNameCanBeInTheOrigin() throws IOException {
+    assertRecords(
+        merge("$ORIGIN _ipp._tcp.a.test.\n@ 60 PTR B\u00fcro\n"),
+        "_ipp._tcp.a.test. 60 PTR B\\195\\188ro._ipp._tcp.a.test.");
+    assertProblems(merge("a\u200b._ipp._tcp 60 TXT a\n").errors(), "1 invisible");
+  }
+
+  @Test
   void anExportWithoutNsRecordsGetsTheDefaultNameServers() throws IOException {
     var export = SOA + "  60 MX 1 ns\nchild 60 NS ns.b.test.\n";
     assertTrue(converter(export).isPlain(), "without defaults, the node reports the missing NS");
@@ -260,7 +336,7 @@ class ZoneConverterTest {
   }
 
   private Conversion<Operations> merge(String text) throws IOException {
-    return converter(text).merge();
+    return converter(text).merge(() -> zoneNameServers);
   }
 
   private ZoneConverter converter(String text) throws IOException {

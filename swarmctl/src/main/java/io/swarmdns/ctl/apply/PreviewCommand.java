@@ -26,6 +26,7 @@ import io.swarmdns.ctl.zone.ClusterZoneDefaults;
 import io.swarmdns.ctl.zone.ZoneFileArguments;
 import io.swarmdns.ctl.zone.ZoneFileArguments.Selection;
 import io.swarmdns.ctl.zone.ZoneFileArguments.Skipped;
+import io.swarmdns.ctl.zone.ZoneNameChecks;
 import io.swarmdns.proto.ApplySettingsRequest;
 import io.swarmdns.proto.BatchItem;
 import io.swarmdns.proto.CatalogInfo;
@@ -118,6 +119,7 @@ abstract class PreviewCommand extends SwarmCommand {
       reportSkipped(session);
       long broken = plans.stream().filter(each -> each.plan().refused() != null).count();
       if (broken > 0) {
+        reportOtherZones(session, selection);
         writeJson(session, (_, _) -> {});
         String of =
             plans.size() == 1
@@ -257,6 +259,21 @@ abstract class PreviewCommand extends SwarmCommand {
             throw e;
           }
         });
+  }
+
+  private void reportOtherZones(CommandSession session, Selection selection) {
+    var rejected =
+        plans.stream()
+            .filter(each -> each.plan().refused() != null)
+            .map(each -> each.header().getOrigin())
+            .collect(Collectors.toSet());
+    for (var file : selection.files()) {
+      if (rejected.contains(file.zone())) {
+        ZoneNameChecks.adviceForOtherZone(file)
+            .ifPresent(
+                advice -> session.terminal().err().println("swarmctl: " + Printable.of(advice)));
+      }
+    }
   }
 
   private void reportSkipped(CommandSession session) {

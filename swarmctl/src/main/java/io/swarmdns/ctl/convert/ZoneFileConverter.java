@@ -11,6 +11,7 @@ import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.Operations;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SteeringDefinitions;
+import io.swarmdns.proto.TextProblem;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
@@ -35,12 +36,19 @@ public final class ZoneFileConverter implements AutoCloseable {
   /// @param name the file's name in messages
   /// @param zone the zone's ID
   /// @param directories the directories from which the file may include other files
-  public record ZoneFile(Path path, String name, String zone, List<Path> directories) {
+  /// @param warnings the doubts about the file's zone
+  public record ZoneFile(
+      Path path, String name, String zone, List<Path> directories, List<TextProblem> warnings) {
+    public ZoneFile(Path path, String name, String zone, List<Path> directories) {
+      this(path, name, zone, directories, List.of());
+    }
+
     /// Prints the warnings of this file's conversion, and returns the rejection if there are
     /// errors.
     public Optional<Refused> report(CommandSession session, Conversion<?> conversion) {
-      if (!conversion.warnings().isEmpty()) {
-        session.warn(conversion.warnings(), name);
+      var all = Stream.concat(warnings.stream(), conversion.warnings().stream()).toList();
+      if (!all.isEmpty()) {
+        session.warn(all, name);
       }
       return conversion.refusal(zone);
     }
@@ -118,10 +126,13 @@ public final class ZoneFileConverter implements AutoCloseable {
   }
 
   /// Returns the operations that replace the RRsets in the file and leave all others unchanged.
-  public Conversion<Operations> merge(ZoneFile file) throws IOException {
+  ///
+  /// @param zoneNameServers returns the targets of the zone's NS records, if the file needs them
+  public Conversion<Operations> merge(ZoneFile file, Supplier<List<String>> zoneNameServers)
+      throws IOException {
     checkName(file);
     var converter = converter(file, rereadable(file.path()));
-    var operations = converter.merge();
+    var operations = converter.merge(zoneNameServers);
     collect(converter);
     return operations;
   }

@@ -156,7 +156,7 @@ public final class ZoneFileArguments {
       } else {
         var entry = skip(path);
         if (entry == null) {
-          found.add(new ZoneFile(path, path.toString(), zoneFromName(path), List.of(root)));
+          found.add(namedAfterFile(path, root));
         } else {
           skipped.add(entry);
         }
@@ -208,13 +208,23 @@ public final class ZoneFileArguments {
       return zoneFile(path, inViewOfName(path, originOf(path, path.toString())));
     }
     var ofText = ZoneOriginDetector.of(new ImportSource(path, path.toString()));
-    return zoneFile(
-        path, ofText.map(origin -> inViewOfName(path, origin)).orElseGet(() -> zoneFromName(path)));
+    return ofText.isPresent()
+        ? zoneFile(path, inViewOfName(path, ofText.get()))
+        : namedAfterFile(path, directoryOf(path));
+  }
+
+  private ZoneFile namedAfterFile(Path path, Path directory) throws IOException {
+    var zone = zoneFromName(path);
+    return new ZoneFile(
+        path, path.toString(), zone, List.of(directory), ZoneNameChecks.warnings(path, zone));
   }
 
   private static ZoneFile zoneFile(Path path, String zone) {
-    var directory = Objects.requireNonNullElse(path.getParent(), Path.of("."));
-    return new ZoneFile(path, path.toString(), zone, List.of(directory));
+    return new ZoneFile(path, path.toString(), zone, List.of(directoryOf(path)));
+  }
+
+  private static Path directoryOf(Path path) {
+    return Objects.requireNonNullElse(path.getParent(), Path.of("."));
   }
 
   /// Returns the zone name that the file's content specifies.

@@ -13,12 +13,14 @@ import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditCall;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
+import io.swarmdns.ctl.edit.ExportedRecord;
 import io.swarmdns.ctl.edit.PlacementOption;
 import io.swarmdns.ctl.edit.PrivateOption;
 import io.swarmdns.ctl.edit.SubmissionResult;
 import io.swarmdns.ctl.edit.ZoneImportCall;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.steer.ChangeTypesOption;
 import io.swarmdns.ctl.steer.SteeringFiles;
 import io.swarmdns.proto.ImportHeader;
@@ -131,7 +133,7 @@ final class ZoneImportCommand extends SwarmCommand {
       throws InterruptedException, IOException {
     try (var converter = fileOptions.converter(new ClusterZoneDefaults(session)::nameServers)) {
       if (merge) {
-        var rrsets = converter.merge(file);
+        var rrsets = converter.merge(file, () -> nameServers(session, file.zone()));
         var zone = ZoneEdit.newBuilder().setOrigin(file.zone()).setOperations(rrsets.content());
         var changeset = edit.changeset(file.zone()).addZones(zone).build();
         return submit(
@@ -163,7 +165,23 @@ final class ZoneImportCommand extends SwarmCommand {
             .err()
             .println("swarmctl: to import a file without an SOA record into a zone, use --merge");
       }
+      if (code == ExitCode.REFUSED) {
+        ZoneNameChecks.adviceForOtherZone(file)
+            .ifPresent(
+                advice -> session.terminal().err().println("swarmctl: " + Printable.of(advice)));
+      }
       return code;
+    }
+  }
+
+  private static List<String> nameServers(CommandSession session, String zone) {
+    try {
+      return ExportedRecord.fetch(session, zone, "@", "NS").stream()
+          .map(ExportedRecord::data)
+          .toList();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw CommandFailure.failed("interrupted while reading the NS records of " + zone);
     }
   }
 

@@ -2,6 +2,7 @@ package io.swarmdns.ctl.zone;
 
 import io.swarmdns.convert.ImportSource;
 import io.swarmdns.ctl.typed.ZoneOrigins;
+import io.swarmdns.zone.input.NameInput;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -23,7 +24,7 @@ final class ZoneOriginDetector {
       return Optional.empty();
     }
     String origin = "";
-    String owner = "";
+    String owner = "@";
     // Latin-1 decodes any byte without error, and the names are ASCII.
     try (var text =
         new BufferedReader(new InputStreamReader(file.open(), StandardCharsets.ISO_8859_1))) {
@@ -35,7 +36,7 @@ final class ZoneOriginDetector {
         String[] words = line.replaceFirst(";.*", "").stripTrailing().split("[ \t]+");
         if (words[0].equalsIgnoreCase("$ORIGIN") && words.length > 1) {
           origin = within(words[1], origin);
-        } else if (!words[0].isEmpty()) {
+        } else if (!words[0].isEmpty() && !words[0].startsWith("$")) {
           owner = words[0];
         }
         if (hasSoa(words)) {
@@ -68,6 +69,6 @@ final class ZoneOriginDetector {
     if (origin.isEmpty()) {
       return name.indexOf('.') > 0 ? name + "." : "";
     }
-    return name + "." + origin;
+    return NameInput.absolute(name, origin);
   }
 }

@@ -49,6 +49,7 @@ final class ZoneDirectoryScan {
 
   private final Path directory;
   private final ZoneFileNames names;
+  private final boolean isFirst;
 
   /// How many more files without the zone suffix this scan is allowed to open.
   private final AtomicInteger probesLeft;
@@ -71,20 +72,21 @@ final class ZoneDirectoryScan {
   private boolean complete = true;
 
   private ZoneDirectoryScan(
-      Path directory, ZoneFileNames names, Set<SourceFile> known, boolean reportsSkipped) {
+      Path directory, ZoneFileNames names, Set<SourceFile> known, boolean isFirst) {
+    this.isFirst = isFirst;
     this.directory = directory;
     this.names = names;
     this.known = known;
-    probesLeft = new AtomicInteger(reportsSkipped && !names.isAny() ? PROBES_MAX : 0);
+    probesLeft = new AtomicInteger(isFirst && !names.isAny() ? PROBES_MAX : 0);
   }
 
   /// Scans a directory. Never throws: unreadable entries are reported in [#problems].
   ///
   /// @param known the [#confirmedFiles] of the previous scan
-  /// @param reportsSkipped whether to warn about files that contain a zone but lack the zone suffix
+  /// @param isFirst whether to warn about zone files that appear to be misnamed
   static ZoneDirectoryScan of(
-      Path directory, ZoneFileNames names, Set<SourceFile> known, boolean reportsSkipped) {
-    var scan = new ZoneDirectoryScan(directory, names, known, reportsSkipped);
+      Path directory, ZoneFileNames names, Set<SourceFile> known, boolean isFirst) {
+    var scan = new ZoneDirectoryScan(directory, names, known, isFirst);
     try {
       // Links to subdirectories are not followed, but the zone directory itself may be a link.
       scan.read(directory.toRealPath(), 1);
@@ -286,6 +288,12 @@ final class ZoneDirectoryScan {
           "name the file like example.org.zone; write a slash as"
               + " \\047, and use @.zone or ..zone for the root zone");
       return;
+    }
+    if (isFirst && names.isAny() && !ZoneFileNames.hasDefaultSuffix(fileName)) {
+      var advice = "rename the file to ZONE.zone, with the zone's full name";
+      ZoneFileNames.doubtAbout(path, zone.origin())
+          .ifPresent(doubt ->
+              problems.add(new Problem(Severity.WARNING, path.toString(), 0, doubt, advice)));
     }
     var file = new ZoneFileEntry(zone, source);
     var other = files.get(zone);

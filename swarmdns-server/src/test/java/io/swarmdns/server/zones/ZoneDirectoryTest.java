@@ -130,6 +130,20 @@ class ZoneDirectoryTest {
   }
 
   @Test
+  void unlikelyZoneNamesAreReportedByTheFirstLoad() throws Exception {
+    write("db.192.168.1", zone(1));
+    write("db.local", zone(1));
+    write("lan.zone", zone(1));
+    zones =
+        new ZoneDirectory(files("*"), 2, store, ZoneImageCache.open(null), InstantSource.system());
+    var report = load();
+    assertTrue(hasProblem(report, Severity.WARNING, "db.192.168.1, and ends in a number"));
+    assertTrue(hasProblem(report, Severity.WARNING, "db.local, and has only one label"));
+    assertFalse(hasProblem(report, Severity.WARNING, "lan.zone"));
+    assertFalse(hasProblem(load(), Severity.WARNING, "was derived"));
+  }
+
+  @Test
   void aFileThatIsBeingWrittenIsNotServed() throws Exception {
     write("example.org.zone", zone(1));
     changeWhileItIsRead("example.org.zone", 3);

@@ -2,6 +2,7 @@ package io.swarmdns.zone.input;
 
 import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.AsciiNames;
+import io.swarmdns.zone.name.ServiceInstanceNames;
 import java.net.IDN;
 import java.text.Normalizer;
 import java.util.Locale;
@@ -72,7 +73,7 @@ public record NameInput(String zone, AmbiguityResolver resolver) {
   /// characters that were added after Unicode 3.2.
   private static void checkMapping(String typed, String ascii) {
     String mapped = IDN.toUnicode(ascii.toLowerCase(Locale.ROOT), IDN.ALLOW_UNASSIGNED);
-    if (!ascii.matches("[\\w.*-]+")
+    if (!ascii.replaceAll("\\\\[12]\\d\\d", "").matches("[\\w.*-]+")
         || typed.replaceAll("[^.\u3002\uff0e\uff61]", "").length()
             != ascii.replaceAll("[^.]", "").length()
         || !mapped.equals(
@@ -132,7 +133,7 @@ public record NameInput(String zone, AmbiguityResolver resolver) {
   }
 
   private static String name(String typed, String zone) {
-    String name = ascii(typed);
+    String name = ascii(ServiceInstanceNames.escape(typed, zone));
     return endsIn(zone, name) ? name + "." : name;
   }
 

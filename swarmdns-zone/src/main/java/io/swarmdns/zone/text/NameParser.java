@@ -2,6 +2,7 @@ package io.swarmdns.zone.text;
 
 import io.swarmdns.zone.name.AsciiNames;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ServiceInstanceNames;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -79,13 +80,14 @@ final class NameParser {
   }
 
   /// Parses an internationalized domain name written in UTF-8, converting it to its ASCII (`xn--`)
-  /// form.
+  /// form. The instance name of a DNS-SD service keeps its bytes.
   private static int parseIdn(ZoneTokenizer tokens, int token, byte[] origin, byte[] to, int at)
       throws SyntaxException {
     byte[] name = Arrays.copyOfRange(tokens.bytes(), tokens.start(token), tokens.end(token));
     String ascii;
     try {
-      ascii = AsciiNames.of(utf8(name));
+      var suffix = DomainName.ofWire(origin, 0, origin.length).toString();
+      ascii = AsciiNames.of(ServiceInstanceNames.escape(utf8(name), suffix));
     } catch (CharacterCodingException e) {
       throw new SyntaxException(
           token,

@@ -1,5 +1,6 @@
 package io.swarmdns.zone.text;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.AsciiNames;
 import io.swarmdns.zone.name.DomainName;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// Decides which files are zone files, and derives each zone's name from the file name.
@@ -55,6 +57,30 @@ public record ZoneFileNames(String suffix) {
     String origin = stripAffixes(name);
     // swarmctl exports the root zone as @.zone.
     return origin.equals("@") ? "." : origin;
+  }
+
+  /// Returns a warning if a name that was derived from a file name is unlikely to be the zone's
+  /// name. BIND's files often have names such as `db.local` or `db.192.168.1`.
+  @Internal
+  public static Optional<String> doubtAbout(Path file, DomainName derived) {
+    var name = derived.toString();
+    int lastLabel = name.lastIndexOf('.', name.length() - 2) + 1;
+    if (derived.equals(DomainName.ROOT)) {
+      return Optional.empty();
+    }
+    // RFC 3696 §2: a top-level domain is never numeric.
+    boolean endsInNumber =
+        name.substring(lastLabel, name.length() - 1).chars().allMatch(Character::isDigit);
+    if (!endsInNumber && lastLabel > 0) {
+      return Optional.empty();
+    }
+    var reason =
+        endsInNumber
+            ? "ends in a number, whereas a reverse zone ends in in-addr.arpa or ip6.arpa"
+            : "has only one label";
+    return Optional.of(
+        "the zone name %s was derived from the file name %s, and %s"
+            .formatted(name, file.getFileName(), reason));
   }
 
   /// Returns whether a file or directory is hidden. The root zone's file `..zone` is not hidden.

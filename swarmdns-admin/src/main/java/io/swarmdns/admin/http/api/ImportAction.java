@@ -12,6 +12,7 @@ import io.swarmdns.convert.ImportSource;
 import io.swarmdns.convert.SourceLines;
 import io.swarmdns.convert.ZoneConverter;
 import io.swarmdns.proto.ChangeResult;
+import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.GetZoneDefaultsRequest;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.PlanPiece;
@@ -26,6 +27,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Imports the body of one HTTP request, with the conversion that `swarmctl zone import` uses.
@@ -38,6 +40,9 @@ record ImportAction(ApiCall call, List<String> overrides) {
 
   /// The records of a merge are held in memory.
   private static final long MERGE_BYTES_MAX = 2 << 20;
+
+  private static final Pattern EXPORTED_NS =
+      Pattern.compile("(?m)^[^;$]\\S* +\\d+ +IN +NS +(\\S+)");
 
   void run() throws IOException, InterruptedException {
     call.requireKnownParameters();
@@ -158,7 +163,7 @@ record ImportAction(ApiCall call, List<String> overrides) {
   private Object merge(ImportFile body, ZoneConverter converter)
       throws IOException, InterruptedException {
     reserveMemory(body);
-    var operations = converter.merge();
+    var operations = converter.merge(this::nameServers);
     call.releaseBodyBytes();
     requireValid(operations);
     var steering = ImportedSteering.plan(call, converter.steering());
@@ -185,6 +190,16 @@ record ImportAction(ApiCall call, List<String> overrides) {
     var warnings = Stream.concat(warnings(operations, steering), requireAccepted(plan).stream());
     steering.commit(call);
     return withWarnings(call.edits().withWarnings().commit(changeset), warnings);
+  }
+
+  private List<String> nameServers() {
+    var request =
+        ExportRequest.newBuilder().setOrigin(call.zone().toString()).setOwner("@").setType("NS");
+    var text = new StringBuilder();
+    call.admin()
+        .exportZone(request.build())
+        .forEachRemaining(piece -> text.append(piece.getText()));
+    return EXPORTED_NS.matcher(text).results().map(record -> record.group(1)).toList();
   }
 
   private void requireValid(Conversion<?> conversion) {

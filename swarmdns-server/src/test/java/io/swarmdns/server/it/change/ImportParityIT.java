@@ -120,6 +120,13 @@ final class ImportParityIT {
           Entry.APPLY,
           Entry.PAGE,
           Entry.MERGE);
+      assertParity(
+          new Sample(
+              APEX.replace("NS ns.", "NS hoster.") + "a 60 A 192.0.2.1\n",
+              "ZONE. 3600 IN NS ns.example.net.",
+              1),
+          Entry.MERGE,
+          Entry.PAGE_MERGE);
       assertErrorsNameTheLinesOfTheRequest();
       assertTheDefaultNameServersAreUsed();
       assertTheDoctorFindsForeignNameServers();
