@@ -141,7 +141,9 @@ class ImportConfigCommandTest {
         var source = zone.getPrimaries().getSource();
         done.add(
             "%s from %s with %s"
-                .formatted(zone.getName(), source.getAddressesList(), source.getKey()));
+                    .formatted(zone.getName(), source.getAddressesList(), source.getKey())
+                + (source.getZonemd() ? "+zonemd" : "")
+                + (source.getValidateDnssec() ? "+dnssec" : ""));
         expected.add(zone.getName());
       }
       settings
@@ -175,6 +177,37 @@ class ImportConfigCommandTest {
     assertEquals(2, cli.run("import-config", file).code(), "confirmation requires a terminal");
     assertEquals(1, cli.typing("n\n").run("import-config", file).code());
     assertEquals(List.of(), cluster.done);
+  }
+
+  @Test
+  void theTransferChecksOfKnotApplyToTransfersFromItsPrimaryServers() throws IOException {
+    var knot =
+        """
+        remote:
+          - id: up
+            address: 192.0.2.7
+        template:
+          - id: default
+            master: up
+            zonemd-verify: TRUE
+        zone:
+          - domain: digest.example
+          - domain: signed.example
+            zonemd-verify: off
+            dnssec-validation: on
+          - domain: resigned.example
+            dnssec-signing: on
+        """;
+    var path = Files.writeString(directory.resolve("knot.conf"), knot).toString();
+    var run = cli.run("import-config", path, "--from", "192.0.2.1", "--no-compare", "--yes");
+    assertEquals(0, run.code(), run.err());
+    assertTrue(run.out().contains("192.0.2.7, verifying ZONEMD: digest.example."), run.out());
+    assertEquals(
+        List.of(
+            "digest.example. from [192.0.2.7:53] with +zonemd",
+            "signed.example. from [192.0.2.7:53] with +dnssec",
+            "resigned.example. from [192.0.2.1:53] with "),
+        cluster.done);
   }
 
   @Test

@@ -45,11 +45,11 @@ public final class AccessNotes {
 
   /// Describes a setting that enables the PROXY protocol. If an ACL covers the proxy's address, the
   /// equivalent grant would apply to every client of the proxy.
-  public static Stream<UnsupportedSetting> proxyProtocol(LegacyConfigLine line) {
+  public static Stream<UnsupportedSetting> proxyProtocol(ConfigLocation place, String keyword) {
     var reason =
         "applies ACLs to the clients of a proxy, but grants would see the proxy's address unless"
             + " listen.proxy-protocol is set";
     return Stream.of(Effect.TRANSFER_GRANTS, Effect.UPDATE_GRANTS, Effect.NOTIFY_GRANTS)
-        .map(effect -> new UnsupportedSetting(line.place(), line.keyword(), effect, reason));
+        .map(effect -> new UnsupportedSetting(place, keyword, effect, reason));
   }
 }

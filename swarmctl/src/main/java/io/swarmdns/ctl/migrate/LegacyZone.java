@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 /// @param notifiesNameServers whether the servers in the zone's NS records also receive NOTIFY
 /// @param viewClients if a single BIND view is imported, the clients that get this zone from the
 ///   old server, and not a zone of the same name in another view
+/// @param transferChecks the checks that a transfer from `primaries` must pass
 public record LegacyZone(
     ConfigLocation place,
     String origin,
@@ -34,8 +35,14 @@ public record LegacyZone(
     UpdateAcl updates,
     Set<RemoteServer> notifyTargets,
     boolean notifiesNameServers,
-    Requesters viewClients) {
-  /// Creates a zone of a server that has no views.
+    Requesters viewClients,
+    Set<TransferCheck> transferChecks) {
+  public enum TransferCheck {
+    ZONEMD,
+    DNSSEC
+  }
+
+  /// Creates a zone of a server that has no views, and does not check transfers.
   public LegacyZone(
       ConfigLocation place,
       String origin,
@@ -60,7 +67,8 @@ public record LegacyZone(
         updates,
         notifyTargets,
         notifiesNameServers,
-        Requesters.ANYBODY);
+        Requesters.ANYBODY,
+        Set.of());
   }
 
   /// Returns whether the zone must become a private zone. A catalog zone need not, because it
@@ -103,7 +111,8 @@ public record LegacyZone(
                     .filter(peer -> isKnown(peer, known))
                     .collect(Collectors.toSet()),
                 notifiesNameServers,
-                viewClients));
+                viewClients,
+                transferChecks));
   }
 
   private static boolean isKnown(RemoteServer peer, Set<String> known) {

@@ -35,7 +35,7 @@ public final class BindConfigReader {
   private final boolean hasViews;
 
   private BindConfigReader(LegacyConfigFile file, String viewName) {
-    all = BindParser.of(file);
+    all = BindTemplates.expand(BindParser.of(file));
     options = blocks("options").toList();
     matchLists = new BindAddressMatchLists(all, remarks);
     views = BindViews.of(all, matchLists, viewName, remarks);

@@ -10,7 +10,7 @@ import java.util.Set;
 final class BindSemicolons {
   /// The statements that contain options.
   private static final Set<String> CONTAINERS =
-      Set.of("options", "view", "zone", "key", "server", "tls");
+      Set.of("options", "view", "zone", "key", "server", "tls", "template");
 
   /// The keywords that also introduce an argument of another statement.
   private static final Set<String> ARGUMENT_NAMES = Set.of("port", "tls", "http", "dscp");

@@ -19,6 +19,11 @@ record BindUntranslatedOptions(BindAddressMatchLists matchLists, ImportNotes rem
         .map(option -> skipsZone(option, "blocks queries that SwarmDNS would answer"))
         .ifPresent(unsupported);
     scope
+        .find("allow-proxy")
+        .filter(option -> !matchLists.silent().possibleMatches(option).isNobody())
+        .ifPresent(option ->
+            AccessNotes.proxyProtocol(option.place(), option.keyword()).forEach(unsupported));
+    scope
         .find("allow-new-zones")
         .filter(BindStatement::isEnabled)
         .map(option ->
@@ -49,6 +54,11 @@ record BindUntranslatedOptions(BindAddressMatchLists matchLists, ImportNotes rem
           && statement.block().stream()
               .anyMatch(rule -> rule.wordAfter("order").matches("(?i)cyclic|random"))) {
         remarks.addRotation(statement.place(), statement.keyword());
+      }
+      if (statement.is("notify-cfg") && !statement.word(1).equalsIgnoreCase("CDS")) {
+        // For SOA, the block overrides the option `notify`, from which the NOTIFY targets follow.
+        remarks.add(
+            statement.place(), "notify-cfg is not imported: check the NOTIFY targets in the plan");
       }
       if (BindKeywords.HARMLESS.contains(statement.keyword())) {
         remarks.addIgnoredSetting(statement.place(), statement.keyword());

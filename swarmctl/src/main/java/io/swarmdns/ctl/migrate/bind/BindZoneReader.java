@@ -162,7 +162,8 @@ record BindZoneReader(
             ? new TreeSet<>(scope.find("also-notify").map(serverLists::of).orElse(List.of()))
             : Set.of(),
         notifiesNameServers,
-        found.clients());
+        found.clients(),
+        Set.of());
   }
 
   private void noteNotifyPort(BindOptionScope scope) {

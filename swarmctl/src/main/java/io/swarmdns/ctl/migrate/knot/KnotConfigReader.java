@@ -151,6 +151,8 @@ public final class KnotConfigReader {
             isSecondary ? acls.allowed(zone, "notify") : Requesters.NOBODY,
             isSecondary ? UpdateAcl.NONE : updates,
             new TreeSet<RemoteServer>(remotes.peers(zone, "notify")),
-            false));
+            false,
+            Requesters.ANYBODY,
+            untranslated.transferChecks(zone, primaries)));
   }
 }

@@ -26,17 +26,18 @@ final class KnotParser {
   /// The valid values of the booleans and enumerations that affect the import. Knot DNS ignores the
   /// case of these values.
   private static final Map<String, List<String>> CHOICES =
-      Map.of(
-          "action", List.of("query", "notify", "transfer", "update"),
-          "automatic-acl", BOOLEAN,
-          "catalog-role", List.of("none", "interpret", "generate", "member"),
-          "deny", BOOLEAN,
-          "dnssec-signing", BOOLEAN,
-          "dnssec-validation", BOOLEAN,
-          "quic", BOOLEAN,
-          "tls", BOOLEAN,
-          "update-owner", List.of("key", "name", "zone"),
-          "update-owner-match", List.of("sub-or-equal", "equal", "sub", "pattern"));
+      Map.ofEntries(
+          Map.entry("action", List.of("query", "notify", "transfer", "update")),
+          Map.entry("automatic-acl", BOOLEAN),
+          Map.entry("catalog-role", List.of("none", "interpret", "generate", "member")),
+          Map.entry("deny", BOOLEAN),
+          Map.entry("dnssec-signing", BOOLEAN),
+          Map.entry("dnssec-validation", BOOLEAN),
+          Map.entry("quic", BOOLEAN),
+          Map.entry("tls", BOOLEAN),
+          Map.entry("update-owner", List.of("key", "name", "zone")),
+          Map.entry("update-owner-match", List.of("sub-or-equal", "equal", "sub", "pattern")),
+          Map.entry("zonemd-verify", BOOLEAN));
 
   /// The parsed sections: one for each section heading, and one for each list item.
   private final List<LegacyConfigSection> found = new ArrayList<>();

@@ -24,21 +24,21 @@ record NsdSettings(ImportNotes remarks) {
   private static final KeywordSet HARMLESS =
       new KeywordSet(
           """
-          allow-axfr-fallback answer-cookie catalog-producer-zone chroot client-cert client-key
-          client-key-pw confine-to-zone control-cert-file control-enable control-interface
-          control-key-file control-port cookie-secret cookie-secret-file cookie-staging-secret
-          cpu-affinity create-ixfr database debug-mode difffile dnstap-* do-ip4 do-ip6 drop-updates
-          hide-identity hide-version identity ip-freebind ip-transparent ip4-only ip6-only
-          ipv4-edns-size ipv6-edns-size ixfr-number ixfr-size log-only-syslog log-time-ascii
-          log-time-iso logfile max-refresh-time max-retry-time metrics-* min-expire-time
-          min-refresh-time min-retry-time minimal-responses multi-master-check multi-primary-check
-          notify-retry nsid outgoing-interface outgoing-tcp-mss pidfile receive-buffer-size
-          refuse-any reload-config reuseport round-robin rrl-* send-buffer-size server-*-cpu-affinity
-          server-cert-file server-count server-key-file size-limit-xfr statistics store-ixfr
-          tcp-count tcp-listen-queue tcp-mss tcp-query-count tcp-reject-overflow tcp-timeout
-          tls-auth-port tls-cert-bundle tls-port tls-service-* use-systemd username verbosity
-          verifier verifier-* version xdp-* xfrd-* xfrdfile xfrdir zonefiles-check zonefiles-write
-          zonesdir zonestats
+          allow-axfr-fallback allow-proxy answer-cookie catalog-producer-zone chroot client-cert
+          client-key client-key-pw confine-to-zone control-cert-file control-enable
+          control-interface control-key-file control-port cookie-secret cookie-secret-file
+          cookie-staging-secret cpu-affinity create-ixfr database debug-mode difffile dnstap-*
+          do-ip4 do-ip6 drop-updates hide-identity hide-version identity ip-freebind ip-transparent
+          ip4-only ip6-only ipv4-edns-size ipv6-edns-size ixfr-number ixfr-size log-only-syslog
+          log-time-ascii log-time-iso logfile max-refresh-time max-retry-time metrics-*
+          min-expire-time min-refresh-time min-retry-time minimal-responses multi-master-check
+          multi-primary-check notify-retry nsid outgoing-interface outgoing-tcp-mss pidfile
+          receive-buffer-size refuse-any reload-config reuseport round-robin rrl-* send-buffer-size
+          server-*-cpu-affinity server-cert-file server-count server-key-file size-limit-xfr
+          statistics store-ixfr tcp-count tcp-listen-queue tcp-mss tcp-query-count
+          tcp-reject-overflow tcp-timeout tls-auth-port tls-cert-bundle tls-port tls-service-*
+          use-systemd username verbosity verifier verifier-* version xdp-* xfrd-* xfrdfile xfrdir
+          zonefiles-check zonefiles-write zonesdir zonestats
           """);
 
   /// Reports a section's harmless settings, and returns its unsupported settings.
@@ -59,7 +59,7 @@ record NsdSettings(ImportNotes remarks) {
 
   private Stream<UnsupportedSetting> unsupported(LegacyConfigLine line) {
     if (line.keyword().equals("proxy-protocol-port")) {
-      return AccessNotes.proxyProtocol(line);
+      return AccessNotes.proxyProtocol(line.place(), line.keyword());
     }
     if (line.keyword().equals("round-robin") && line.value(0).equals("yes")) {
       remarks.addRotation(line.place(), line.keyword());

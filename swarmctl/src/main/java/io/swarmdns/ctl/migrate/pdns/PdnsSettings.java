@@ -91,7 +91,7 @@ record PdnsSettings(ImportNotes remarks) {
       return Stream.empty();
     }
     return switch (name) {
-      case "proxy-protocol-from" -> AccessNotes.proxyProtocol(line);
+      case "proxy-protocol-from" -> AccessNotes.proxyProtocol(line.place(), line.keyword());
       case "lua-dnsupdate-policy-script" ->
           Stream.of(
               new UnsupportedSetting(

@@ -3,6 +3,7 @@ package io.swarmdns.ctl.migrate.plan;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.migrate.ImportNotes;
 import io.swarmdns.ctl.migrate.LegacyZone;
+import io.swarmdns.ctl.migrate.LegacyZone.TransferCheck;
 import io.swarmdns.ctl.migrate.RemoteServer;
 import io.swarmdns.proto.Declarations;
 import io.swarmdns.proto.DeclaredZone;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Plans the server from which each imported zone is transferred. A primary zone of the old server
 /// is transferred from the old server. A secondary zone is transferred from that zone's own primary
@@ -52,7 +54,8 @@ record ZoneTransferPlan(
             zone.place(),
             "the nodes must query the SOA record before a transfer: on the old server, allow them to query these zones");
       }
-      return new ZonePrimaries(List.of(route.address().address()), route.key(), Optional.empty());
+      return new ZonePrimaries(
+          List.of(route.address().address()), route.key(), Optional.empty(), Set.of());
     }
     var peers = zone.primaries();
     remarks.add(
@@ -71,7 +74,7 @@ record ZoneTransferPlan(
           "all primary servers of a zone must use the same TSIG key and TLS"
               + " settings: servers that differ from the first one are skipped");
     }
-    return ZonePrimaries.of(peers);
+    return ZonePrimaries.of(peers, zone.transferChecks());
   }
 
   private boolean isMissing(LegacyZone zone, ZonePrimaries source) throws InterruptedException {
@@ -154,11 +157,12 @@ record ZoneTransferPlan(
 
   /// The primary servers of a zone. In SwarmDNS they share one TSIG key and one TLS authentication
   /// setting.
-  private record ZonePrimaries(List<String> addresses, String key, Optional<Trust> trust) {
+  private record ZonePrimaries(
+      List<String> addresses, String key, Optional<Trust> trust, Set<TransferCheck> checks) {
     private static final int ADDRESSES_MAX = 8;
 
     /// Selects the servers that have the same TSIG key and TLS setting as the first server.
-    static ZonePrimaries of(List<RemoteServer> peers) {
+    static ZonePrimaries of(List<RemoteServer> peers, Set<TransferCheck> checks) {
       var first = peers.getFirst();
       return new ZonePrimaries(
           peers.stream()
@@ -167,7 +171,8 @@ record ZoneTransferPlan(
               .map(RemoteServer::address)
               .toList(),
           first.key(),
-          first.trust());
+          first.trust(),
+          checks);
     }
 
     static boolean hasSameCredentials(RemoteServer first, RemoteServer other) {
@@ -175,7 +180,12 @@ record ZoneTransferPlan(
     }
 
     FollowPrimariesRequest.Builder request() {
-      var request = FollowPrimariesRequest.newBuilder().addAllAddresses(addresses).setKey(key);
+      var request =
+          FollowPrimariesRequest.newBuilder()
+              .addAllAddresses(addresses)
+              .setKey(key)
+              .setZonemd(checks.contains(TransferCheck.ZONEMD))
+              .setValidateDnssec(checks.contains(TransferCheck.DNSSEC));
       trust.ifPresent(request::setTrust);
       return request;
     }
@@ -185,7 +195,9 @@ record ZoneTransferPlan(
       return ZoneHierarchy.abbreviate(
               addresses.stream().map(address -> address.replaceFirst(":53$", "")).toList())
           + (key.isEmpty() ? "" : " with key " + key)
-          + (trust.isPresent() ? " over TLS" : "");
+          + (trust.isPresent() ? " over TLS" : "")
+          + (checks.contains(TransferCheck.ZONEMD) ? ", verifying ZONEMD" : "")
+          + (checks.contains(TransferCheck.DNSSEC) ? ", validating DNSSEC" : "");
     }
   }
 }

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests that no part of a BIND configuration that restricts access is lost in an import.
 class BindFailClosedTest {
@@ -111,6 +112,71 @@ class BindFailClosedTest {
   void aMissingSemicolonIsAnError(String text, String message) throws IOException {
     var error = config(text).errorMessage(FILE);
     assertTrue(error.startsWith("named.conf:1: missing ';' " + message), error);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "sig0checks-quota 1",
+        "sig0checks-quota-exempt { 10/8; }",
+        "sig0key-checks-limit 16",
+        "max-validations-per-fetch 16",
+        "allow-proxy { none; }",
+        "allow-proxy-on { any; }",
+        "notify-cfg CDS { notify yes; }",
+        "root-delegation-only exclude { \"de\"; }",
+        "tkey-dhkey \"k\" 1",
+        "use-ixfr yes"
+      })
+  void theTuningOfOldAndNewVersionsIsHarmless(String option) throws IOException {
+    var server = config("options { " + option + "; }; zone z { type primary; };").read(FILE);
+    assertEquals(List.of("z."), ConfigFixture.names(server));
+    assertEquals(List.of(), ConfigFixture.skipped(server, Effect.TRANSFER_GRANTS));
+  }
+
+  @Test
+  void theProxyProtocolSkipsOnlyTheGrants() throws IOException {
+    var server = config("options { allow-proxy { 10/8; }; }; zone z { type primary; };").read(FILE);
+    assertEquals(List.of("z."), ConfigFixture.names(server));
+    assertEquals(List.of("z."), ConfigFixture.skipped(server, Effect.TRANSFER_GRANTS));
+  }
+
+  @Test
+  void aTemplateRanksBetweenTheZoneAndItsView() throws IOException {
+    var server =
+        config(
+                """
+                template base { type primary; allow-query { 10/8; }; };
+                template derived { template base; allow-transfer { 10.0.0.1; }; };
+                template odd { type primary; future-option 1; };
+                view v {
+                  allow-query { any; };
+                  zone a { template derived; };
+                  zone b { template derived; allow-transfer { 10.0.0.2; }; };
+                  zone c { template odd; };
+                };
+                """)
+            .read(FILE, "v");
+    assertEquals(List.of("c."), ConfigFixture.skipped(server, Effect.ZONE));
+    assertEquals("10.0.0.0/8", ConfigFixture.describe(ConfigFixture.zone(server, "a.").mayQuery()));
+    assertEquals(
+        List.of("10.0.0.1", "10.0.0.2"),
+        server.zones().stream().map(zone -> ConfigFixture.describe(zone.mayTransfer())).toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          template other { };                                    | no template named t
+          template t { template t; };                            | used twice
+          template t { }; template t { };                        | defined twice
+          template t { type primary allow-query { none; }; };    | missing ';'
+          """)
+  void anInvalidTemplateIsAnError(String templates, String message) throws IOException {
+    var error = config(templates + " zone z { template t; };").errorMessage(FILE);
+    assertTrue(error.contains(message), error);
   }
 
   @Test

@@ -303,7 +303,9 @@ class KnotConfigTest {
           """
           zone:\\n  - domain: a; module: mod-synthrecord/pool         | mod-synthrecord   | b.
           zone:\\n  - domain: a; reverse-generate: b                  | reverse-generate  | b.
-          zone:\\n  - domain: a; master: up; dnssec-validation: TRUE  | dnssec-validation | b.
+          zone:\\n  - domain: a; deleg-aware: on                      | deleg-aware       | b.
+          template:\\n  - id: t; master: up; dnssec-validation: TRUE\\nzone:\\n  - domain: a; master: up; catalog-template: t | dnssec-validation | b.
+          template:\\n  - id: t; master: up; zonemd-verify: on\\nzone:\\n  - domain: a; master: up; catalog-template: t | zonemd-verify | b.
           template:\\n  - id: default; global-module: mod-queryacl/x  | mod-queryacl      |
           server:; future-option: 1                                   | future-option     |
           acl:\\n  - id: x; future-condition: 1                       | future-condition  |
@@ -320,6 +322,19 @@ class KnotConfigTest {
     assertTrue(ConfigFixture.remarks(server).contains("--ignore-setting " + name));
     assertEquals(
         List.of(), ConfigFixture.skipped(config.readIgnoring("knot.conf", name), Effect.ZONE));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "refresh-jitter: 10",
+        "dnssec-metadata-db: timer",
+        "deleg-aware: auto",
+        "max-zone-size: 1G"
+      })
+  void theTuningOfOldAndNewVersionsIsHarmless(String setting) throws IOException {
+    config.with("knot.conf", COMMON + "zone:\n  - domain: a\n    " + setting + "\n");
+    assertEquals(List.of("a."), ConfigFixture.names(config.read("knot.conf")));
   }
 
   @Test

@@ -132,7 +132,7 @@ class NsdConfigTest {
           catalog-member-pattern: p pattern: name: p allow-query: ::1 NOKEY | allow-query      | ZONE
           catalog-member-pattern: p pattern: name: p request-xfr: ::1 NOKEY | catalog-member-pattern | ZONE
           server: tls-auth-xfr-only: yes                                 | tls-auth-xfr-only   | TRANSFER_GRANTS
-          server: proxy-protocol-port: 5300                              | proxy-protocol-port | TRANSFER_GRANTS
+          server: proxy-protocol-port: 5300 allow-proxy: 10.0.0.1        | proxy-protocol-port | TRANSFER_GRANTS
           provide-xfr: 10.0.0.200-10.0.1.9 NOKEY                         | provide-xfr         | TRANSFER_GRANTS
           allow-notify: 10.0.0.1-10.0.0.2 BLOCKED                        | allow-notify        | NOTIFY_GRANTS
           """)
