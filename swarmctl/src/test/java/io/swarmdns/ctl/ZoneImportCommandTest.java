@@ -176,6 +176,13 @@ class ZoneImportCommandTest {
     assertTrue(cli.run("zone", "import", "a.test", file).err().contains(command));
   }
 
+  @Test
+  void aNonAsciiOriginIsNotMistakenForAnotherZone() throws IOException {
+    var file = write("xn--bro-hoa.test.zone", "$ORIGIN b\u00fcro.test.\n" + APEX);
+    assertEquals(0, cli.run("zone", "import", file).code());
+    assertEquals(Set.of("xn--bro-hoa.test."), cluster.zones.keySet());
+  }
+
   private void writeZoneDirectory() throws IOException {
     write("zones/a.test.zone", APEX + "$INCLUDE part.inc\n");
     write("zones/part.inc", "x A 192.0.2.1\n");

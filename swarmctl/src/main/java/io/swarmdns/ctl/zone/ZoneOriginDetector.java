@@ -18,7 +18,8 @@ final class ZoneOriginDetector {
 
   private ZoneOriginDetector() {}
 
-  /// Returns the zone name, or empty if the file has no SOA record or does not specify its origin.
+  /// Returns the zone name, or empty if the file has no SOA record or does not specify its origin
+  /// in ASCII.
   static Optional<String> of(ImportSource file) throws IOException {
     if (!file.isZoneFile()) {
       return Optional.empty();
@@ -41,7 +42,8 @@ final class ZoneOriginDetector {
         }
         if (hasSoa(words)) {
           String name = owner.equals("@") ? origin : within(owner, origin);
-          return name.isEmpty() ? Optional.empty() : Optional.of(ZoneOrigins.absolute(name));
+          boolean isKnown = !name.isEmpty() && name.chars().allMatch(c -> c < 128);
+          return isKnown ? Optional.of(ZoneOrigins.absolute(name)) : Optional.empty();
         }
       }
     }
