@@ -70,3 +70,41 @@ test("record data is split into fields and joined again without loss", () => {
   }
   assert.deepEqual(split("TXT", `"${"a".repeat(255)}" "b"`), [`${"a".repeat(255)}b`]);
 });
+
+test("random records are read back as the commands print them", () => {
+  const seed = 1;
+  let state = seed;
+  const below = (bound) => {
+    state = (state * 48271) % 2147483647;
+    return state % bound;
+  };
+  const some = (items, least) => Array.from({ length: least + below(4) }, () => items[below(items.length)]).join("");
+  const name = () => `${some(["a", "1", "_", "\\.", '\\"', "\\(", "\\)", "\\;", "\\$", "\\032"], 1)}.example.org.`;
+  const string = () => `"${some(["a", "1", " ", "  ", '\\"', "\\\\", ";", "(", ")", "'", " TXT ", " Auto", "v="], 0)}"`;
+  const generators = {
+    A: () => `192.0.2.${below(256)}`,
+    CAA: () => `0 issue ${string()}`,
+    CNAME: name,
+    DS: () => `${below(65536)} 13 2 ${some(["AB", "12", "1D"], 16)}`,
+    HINFO: () => `${string()} ${string()}`,
+    HTTPS: () => `1 ${name()} alpn=h2 key667=${string()}`,
+    LOC: () => `52 22 23.000 N 4 53 32.000 W -${below(99)}m`,
+    MX: () => `${below(65536)} ${name()}`,
+    NAPTR: () => `1 2 ${string()} ${string()} ${string()} ${name()}`,
+    SRV: () => `0 ${below(100)} ${below(65536)} ${name()}`,
+    TXT: () => Array.from({ length: 1 + below(3) }, string).join(" "),
+    TYPE65280: () => `\\# 2 ${below(10)}ABC`,
+  };
+  for (let round = 0; round < 200; round++) {
+    for (const [type, generate] of Object.entries(generators)) {
+      const record = { name: name(), type, data: generate(), ttl: String(below(3) * 1800) };
+      for (const gap of [" IN ", "\tIN\t", "  ", "\t"]) {
+        const line = `${record.name}${gap.at(-1)}${record.ttl}${gap}${type}${gap.at(-1)}${record.data}`;
+        assert.deepEqual(readPasted(line), record, `seed ${seed}: ${line}`);
+      }
+      // The node adds the quotes to a plain text.
+      const joined = join(type, split(type, record.data));
+      assert.ok([joined, `"${joined}"`].includes(record.data), `seed ${seed}: ${record.data}`);
+    }
+  }
+});

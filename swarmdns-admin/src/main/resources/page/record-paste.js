@@ -3,7 +3,7 @@
 
 import { TYPES } from "./record-types.js";
 
-const NAME = String.raw`(?<name>[\p{L}\p{N}@*_./:\\-]+)`;
+const NAME = String.raw`(?<name>(?:\\\S|[\p{L}\p{N}@*_./:-])+)`;
 const TTL = String.raw`(?<ttl>\d+(?:[smhdw]\d+)*[smhdw]?)`;
 const TYPE = `(?<type>${Object.keys(TYPES).join("|")})`;
 
@@ -12,6 +12,8 @@ const LAYOUTS = [
   new RegExp(String.raw`^${NAME}\s+(?:${TTL}\s+)?IN\s+(?:(?<lateTtl>\d\w*)\s+)?(?<type>[\w-]+)\s+(?<data>.+)`, "isu"),
   new RegExp(String.raw`^${NAME}\s+(?:${TTL}\s+)?${TYPE}\s+(?<data>.+)`, "su"),
   new RegExp(String.raw`^${TYPE}(?: Record(?=[\t\n]| [ @]))?\s+${NAME}\s+(?<data>.+)`, "su"),
+  // swarmctl record list prints no class, also for the types that have no form.
+  new RegExp(String.raw`^${NAME}(?<=\.)\s+(?<ttl>\d+)\s+(?<type>[A-Z][A-Z\d-]+)\s+(?<data>.+)`, "su"),
 ];
 
 const TTL_CELL =
@@ -26,7 +28,7 @@ const DECORATION = /^(?:dns only|proxied|edit|delete|remove|n\/a|[-–—]+)$/i;
 const JOINED_COLUMNS = /\s(?:DNS only|Proxied)(?:\s|$)|\s(?:Auto|Automatic|Edit|\d+ (?:[Hh]our|hr|[Mm]in|[Ss]ec)\w*)$/;
 
 /** A cell extends to a tab, a line break or several spaces, except within quotes. */
-const CELL = /(?:"(?:\\.|[^"\\])*"|\S| (?=\S))+/g;
+const CELL = /(?:\\\S|"(?:\\.|[^"\\])*"|\S| (?=\S))+/g;
 
 /** The labels that providers use in instructions such as "Type: TXT", one per line. */
 const LABELS = {
@@ -95,7 +97,7 @@ function hasLatePriority(ttl, [host, number, next]) {
 /** Separates the data from the other columns of a table row. */
 function withoutOtherColumns(record) {
   const fields = TYPES[record.type]?.fields;
-  const unquoted = record.data.replace(/"(?:\\.|[^"\\])*"/g, '""');
+  const unquoted = record.data.replace(/\\.|"(?:\\.|[^"\\])*"/g, (found) => (found[0] === '"' ? '""' : "_"));
   // Parentheses and comments have no meaning within unquoted text.
   const isText = fields?.at(-1).kind === "text" && !/^["(]/.test(unquoted);
   const isZoneFileSyntax = !isText && /^[\s"]*[(;]|^[^\t]*\(|\s;\s/.test(unquoted);

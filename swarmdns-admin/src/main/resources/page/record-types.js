@@ -153,7 +153,8 @@ export function split(type, data) {
   return definitionOf(type).fields.map(({ kind }, i, { length }) => {
     const value = tokens.slice(i, i === length - 1 ? undefined : i + 1).join(" ");
     if (kind === "text") return plainText(data);
-    return kind === "string" ? value.replace(/^"([^"]*)"$/, "$1") : value;
+    // Quotes stay if they protect spaces at either end.
+    return kind === "string" ? value.replace(/^"(?! )([^"]*)(?<! )"$/, "$1") : value;
   });
 }
 

@@ -400,7 +400,7 @@ public final class RecordCommand extends CommandGroup {
         var key = RRsetKey.newBuilder().setOwner(typed.owner()).setType(type());
         return operation.setRemoveRrset(key).build();
       }
-      return operation.setRemoveRecords(rrset(typed)).build();
+      return operation.setRemoveRecords(existingRrset(typed, existing)).build();
     }
 
     /// Also deletes disabled records if their data is given, or if their RRset has no other

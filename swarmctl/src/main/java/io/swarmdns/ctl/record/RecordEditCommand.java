@@ -72,6 +72,7 @@ abstract class RecordEditCommand extends SwarmCommand {
   private List<String> data = List.of();
 
   private OptionalInt ttlArgument = OptionalInt.empty();
+  private DataReading reading = DataReading.of(List.of());
 
   /// Takes a TTL and the class `IN` from before the type, in either order, as in a zone file (RFC
   /// 1035 §5.1).
@@ -95,6 +96,19 @@ abstract class RecordEditCommand extends SwarmCommand {
           "--at and --for apply to one zone, and cannot be used with --zones");
     }
     checkRecordArguments();
+    reading = DataReading.ofCommandLine(type, data);
+  }
+
+  /// Interprets DATA by the rules for batch files, where the quotes are still visible.
+  ///
+  /// @param parameters the words from OWNER on
+  final void readBatchData(List<BatchLine.Word> parameters) {
+    if (parameters.size()
+        > 1) { // A single parameter can be a pasted record, which keeps its quotes.
+      reading =
+          DataReading.ofBatch(
+              type, parameters.subList(parameters.size() - data.size(), parameters.size()));
+    }
   }
 
   /// Splits an OWNER argument that is a whole record, as `dig` prints it. The record data stays one
@@ -202,14 +216,29 @@ abstract class RecordEditCommand extends SwarmCommand {
 
   /// Returns the RRset that the arguments describe.
   final RRsetText.Builder rrset(RdataInput typed) {
+    return rrset(typed, reading);
+  }
+
+  /// Like [#rrset(RdataInput)], but resolves ambiguous DATA in favor of the records that exist.
+  final RRsetText.Builder existingRrset(RdataInput typed, OwnerState existing)
+      throws InterruptedException {
+    if (!reading.isAmbiguous()) {
+      return rrset(typed);
+    }
+    var stored = existing.rrsets(type).stream().flatMap(rrset -> rrset.getRecordsList().stream());
+    return rrset(typed, reading.matching(stored.toList()));
+  }
+
+  private RRsetText.Builder rrset(RdataInput typed, DataReading chosen) {
     return RRsetText.newBuilder()
         .setOwner(typed.owner())
         .setType(type)
-        .addAllRecords(typed.data(data));
+        .addAllRecords(chosen.records(typed));
   }
 
-  final OwnerState ownerState(CommandSession session, Changeset.Builder changeset) {
-    var names = new NamePrompt(session).names(zone.id());
+  final OwnerState ownerState(
+      CommandSession session, NameInput.AmbiguityResolver resolver, Changeset.Builder changeset) {
+    var names = new NameInput(ZoneOrigins.origin(zone.id()), resolver);
     return new OwnerState(session, zone.id(), names, names.owner(owner), changeset);
   }
 
@@ -223,7 +252,7 @@ abstract class RecordEditCommand extends SwarmCommand {
     if (zonesOption.isGiven()) {
       return new BulkEdit(session, edit, yes).run("Change", changesets(session));
     }
-    var existing = ownerState(session, edit.changeset(zone.id()));
+    var existing = ownerState(session, new NamePrompt(session), edit.changeset(zone.id()));
     var report = new EditRunner(session, edit, "");
     var operations = operations(existing);
     try {

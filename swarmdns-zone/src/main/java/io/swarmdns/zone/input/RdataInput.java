@@ -1,7 +1,9 @@
 package io.swarmdns.zone.input;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.AsciiNames;
 import io.swarmdns.zone.text.CharacterStrings;
+import io.swarmdns.zone.text.RecordTypes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -69,12 +71,26 @@ public record RdataInput(NameInput names, String owner, String type) {
   /// end of the argument.
   private static final Map<String, Integer> LAST_IS_TEXT = Map.of("CAA", 2, "URI", 2);
 
+  /// The owner name, TTL, class and type.
+  private static final int HEADER_WORDS_MAX = 4;
+
   /// Matches unquoted text that is followed by an unescaped semicolon.
   private static final Pattern SEMICOLON_BEFORE_QUOTE =
       Pattern.compile("[\\s(]*+[^\";]++(?<!\\\\);");
 
+  /// Matches a field in which all special characters are escaped, or a parameter with a quoted
+  /// value.
+  private static final Pattern TOKEN =
+      Pattern.compile("(?:[^\\s;()\"\\\\]++|\\\\.)++|[\\w-]+=\".*\"");
+
   public RdataInput {
     type = type.toUpperCase(Locale.ROOT);
+  }
+
+  /// Returns whether the type's data is a list of strings, as in a TXT record.
+  @Internal
+  public static boolean isText(String type) {
+    return TEXT_TYPES.contains(type.toUpperCase(Locale.ROOT));
   }
 
   /// Returns the data of each record in zone file syntax.
@@ -82,6 +98,15 @@ public record RdataInput(NameInput names, String owner, String type) {
   /// @param arguments the command-line arguments after the record type, or the text of one record
   /// @throws InvalidInputException if the arguments are not valid record data
   public List<String> data(List<String> arguments) {
+    int header = headerLength(arguments);
+    if (header > 0) {
+      checkHeader(arguments.subList(0, header));
+      var fields = arguments.subList(header, arguments.size());
+      return List.of(isText(type) ? joinedStrings(fields) : joined(fields));
+    }
+    if (arguments.size() > 1 && arguments.getFirst().equals("\\#") && !isText(type)) {
+      return List.of(joined(arguments)); // the generic format (RFC 3597 §5)
+    }
     if (TYPES_WITH_STRINGS.contains(type)) {
       arguments.forEach(this::warnOfUnusualCharacter);
     }
@@ -104,10 +129,7 @@ public record RdataInput(NameInput names, String owner, String type) {
     }
     if (arguments.size() > 1 && TEXT_TYPES.contains(type)) {
       if (isSplitDkimKey(arguments)) {
-        return List.of(
-            arguments.stream()
-                .map(part -> part.contains("\"") ? strings(part) : text(part))
-                .collect(Collectors.joining(" ")));
+        return List.of(joinedStrings(arguments));
       }
       if (arguments.getFirst().matches("v=\\w+;?")) {
         names
@@ -133,13 +155,26 @@ public record RdataInput(NameInput names, String owner, String type) {
         && arguments.stream().skip(1).noneMatch(argument -> argument.contains("v=DKIM1"));
   }
 
+  /// Builds the data of one text record from separate arguments, one per string.
+  private String joinedStrings(List<String> parts) {
+    return parts.stream()
+        .map(part -> part.contains("\"") ? strings(part) : text(part))
+        .collect(Collectors.joining(" "));
+  }
+
   /// Builds the data of one record from separate arguments, one per field.
   private String joined(List<String> fields) {
     var words = new ArrayList<String>();
     for (String field : type.equals("CAA") ? withScheme(fields) : fields) {
       boolean isPlain =
           !field.isEmpty() && field.chars().noneMatch(c -> c <= ' ' || ";()".indexOf(c) >= 0);
-      words.add(isPlain || RdataTokenizer.isQuoted(field) ? field : CharacterStrings.of(field));
+      if (isPlain || RdataTokenizer.isQuoted(field) || TOKEN.matcher(field).matches()) {
+        words.add(field);
+      } else {
+        // Only the value of a service parameter may be quoted (RFC 9460 §2.1).
+        int value = type.equals("SVCB") || type.equals("HTTPS") ? field.indexOf('=') + 1 : 0;
+        words.add(field.substring(0, value) + CharacterStrings.of(field.substring(value)));
+      }
     }
     return qualifyNames(words);
   }
@@ -215,9 +250,10 @@ public record RdataInput(NameInput names, String owner, String type) {
                         + ", which is kept as typed"));
   }
 
-  private static String strings(String data) {
+  private String strings(String data) {
     var strings = new ArrayList<String>();
     for (String word : RdataTokenizer.of(data)) {
+      warnOfUnusualCharacter(word);
       boolean isQuoted = RdataTokenizer.isQuoted(word);
       strings.add(CharacterStrings.of(isQuoted ? word.substring(1, word.length() - 1) : word));
     }
@@ -240,49 +276,59 @@ public record RdataInput(NameInput names, String owner, String type) {
 
   /// Removes the owner name, TTL, class and type if the user pasted a whole record.
   private String stripRecordHeader(String data) {
-    var head = new ArrayList<String>();
-    int at = 0;
-    while (at < data.length() && head.size() < 4) {
-      int end = at;
-      while (end < data.length() && data.charAt(end) > ' ') {
-        end++;
-      }
-      String word = data.substring(at, end);
-      while (end < data.length() && data.charAt(end) <= ' ') {
-        end++;
-      }
-      if (word.equalsIgnoreCase(type) && isRecordHeader(head, data.substring(end))) {
-        checkOwner(head.getFirst());
-        head.stream()
-            .skip(1)
-            .filter(TtlInput::isTtl)
-            .forEach(ttl ->
-                names
-                    .resolver()
-                    .warn(
-                        "the TTL "
-                            + ttl
-                            + " in the pasted record is ignored; set the TTL separately"));
-        return data.substring(end);
-      }
-      head.add(word);
-      at = end;
+    var words = List.of(data.split("\\s+", HEADER_WORDS_MAX + 1));
+    int header = headerLength(words);
+    if (header == 0) {
+      return data;
     }
-    return data;
+    checkHeader(words.subList(0, header));
+    return data.split("\\s+", header + 1)[header];
   }
 
-  /// Decides whether a word that equals the record type, such as `TXT`, is the type field of a
-  /// pasted record. Otherwise the word is part of the record data.
-  ///
-  /// @param before the words that precede the word
-  /// @param after the text that follows the word
-  private static boolean isRecordHeader(List<String> before, String after) {
-    return !before.isEmpty()
-        && !after.isEmpty()
-        && before.stream()
-            .skip(1)
-            .allMatch(word -> word.equalsIgnoreCase("IN") || TtlInput.isTtl(word))
-        && (before.size() > 1 || after.startsWith("\"") || after.startsWith("("));
+  /// Returns the number of words that precede the data of a pasted record, or 0 if the words are
+  /// only record data.
+  private int headerLength(List<String> words) {
+    int at = 1;
+    while (at < Math.min(words.size(), HEADER_WORDS_MAX - 1)
+        && (words.get(at).equalsIgnoreCase("IN") || TtlInput.isTtl(words.get(at)))) {
+      at++;
+    }
+    if (at + 1 >= words.size() || !words.getFirst().matches("[^\"(\\s]\\S*")) {
+      return 0;
+    }
+    boolean isAbsolute = words.getFirst().matches(".*[^.]\\.");
+    if (!words.get(at).equalsIgnoreCase(type)) {
+      boolean isOtherRecord =
+          isAbsolute
+              && words.get(at - 1).equals("IN")
+              && RecordTypes.parse(words.get(at)).isPresent();
+      return isOtherRecord ? at + 1 : 0;
+    }
+    // Without a TTL or a class, a word such as TXT can also be a part of the data.
+    var next = words.get(at + 1);
+    boolean isEvident =
+        at > 1
+            || next.startsWith("\"")
+            || next.startsWith("(")
+            || isAbsolute && type.endsWith("DS");
+    return isEvident ? at + 1 : 0;
+  }
+
+  /// @param header the owner name, the optional TTL and class, and the type
+  private void checkHeader(List<String> header) {
+    if (!header.getLast().equalsIgnoreCase(type)) {
+      throw new InvalidInputException(
+          "the pasted record has the type %s, but %s was expected"
+              .formatted(header.getLast(), type));
+    }
+    checkOwner(header.getFirst());
+    for (var word : header.subList(1, header.size())) {
+      if (TtlInput.isTtl(word)) {
+        names
+            .resolver()
+            .warn("the TTL " + word + " in the pasted record is ignored; set the TTL separately");
+      }
+    }
   }
 
   private void checkOwner(String pasted) {

@@ -23,7 +23,7 @@ final class DnsjavaText {
       if (record instanceof UNKRecord) {
         return false;
       }
-      var text = record.rdataToString();
+      var text = escapeNames(record.rdataToString());
       if (!text.chars().allMatch(c -> c >= ' ' && c < 127) || !reads(type, text, data)) {
         return false;
       }
@@ -33,6 +33,13 @@ final class DnsjavaText {
       // Either dnsjava failed on unexpected bytes, or it cannot parse its own output.
       return false;
     }
+  }
+
+  /// Escapes the characters that dnsjava leaves in names, but that begin a quote or a comment in a
+  /// batch file.
+  private static String escapeNames(String text) {
+    boolean hasNames = !text.startsWith("\"") && !text.startsWith("\\#");
+    return hasNames ? text.replace("'", "\\039").replace("#", "\\035") : text;
   }
 
   private static boolean reads(int type, String text, byte[] data) throws SyntaxException {
