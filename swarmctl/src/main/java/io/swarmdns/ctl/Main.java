@@ -40,6 +40,7 @@ import io.swarmdns.ctl.web.ApiKeyCommand;
 import io.swarmdns.ctl.web.WebCommand;
 import io.swarmdns.ctl.zone.ZoneCommand;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.InvalidTextException;
 import io.swarmdns.zone.input.InvalidInputException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -192,7 +193,8 @@ public final class Main extends CommandGroup implements RootCommand {
     CommandFailure failure =
         switch (e) {
           case CommandFailure known -> known;
-          case InvalidInputException _ -> CommandFailure.usage(String.valueOf(e.getMessage()));
+          case InvalidInputException _, InvalidTextException _ ->
+              CommandFailure.usage(String.valueOf(e.getMessage()));
           default -> CommandFailure.failed(text(e));
         };
     failure.lines().forEach(line -> err.println("swarmctl: " + Printable.of(line)));

@@ -9,9 +9,12 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static java.util.Map.entry;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.swarmdns.backup.vault.Retention;
@@ -24,6 +27,9 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -209,6 +215,68 @@ class ArchitectureTest {
                         || (access.getTargetOwner().isEquivalentTo(RetentionPolicy.class)
                             && access.getName().equals("<init>"))))
         .check(WITH_COMMAND_LINE);
+  }
+
+  /// A class that decodes a user's file by itself would misread other encodings.
+  @Test
+  void onlyTextFileDecoderDecodesTheFilesOfUsers() {
+    var zoneFileReaders =
+        Set.of(
+            "HostsReader",
+            "ImportSource",
+            "Route53Reader",
+            "TableReader",
+            "TinydnsReader",
+            "ZoneFileNames",
+            "ZoneFileUpload",
+            "ZoneOriginDetector");
+    // The operating system or SwarmDNS writes the input of these classes.
+    var machineFileReaders =
+        Set.of(
+            "Cgroup",
+            "ClusterFiles",
+            "DrillProcess",
+            "HardState",
+            "HostAddressFile",
+            "HostName",
+            "IdentityDirectory",
+            "KubernetesZoneCommand",
+            "LocalHostAddress",
+            "LogLocation",
+            "LostZones",
+            "MetaFile",
+            "NodeDrains",
+            "NodeMetrics",
+            "OpenFileLimit",
+            "PrivateFiles",
+            "StubResolver",
+            "ThreadPriorities",
+            "VerdictFile");
+    // Terminal reads typed answers. The bytes of a bootstrap secret are key material.
+    var others = Set.of("Terminal", "BootstrapSecret");
+    var found = new TreeSet<String>();
+    for (var type :
+        WITH_COMMAND_LINE.that(resideOutsideOfPackages("..bench..", "..dist..", "..testkit.."))) {
+      if (decodesFiles(type)) {
+        found.add(type.getName().replaceAll(".*\\.|\\$.*", ""));
+      }
+    }
+    assertTrue(found.remove("TextFileDecoder"), "the check no longer detects decoding");
+    List.of(zoneFileReaders, machineFileReaders, others).forEach(found::removeAll);
+    assertEquals(Set.of(), found, "use TextFileDecoder for the text files of users");
+  }
+
+  private static boolean decodesFiles(JavaClass type) {
+    var targets =
+        type.getCodeUnitAccessesFromSelf().stream()
+            .map(access -> access.getTarget().getFullName())
+            .toList();
+    Predicate<String> uses =
+        pattern -> targets.stream().anyMatch(Pattern.compile(pattern).asPredicate());
+    return uses.test(
+            "\\.Files\\.(readString|readAllLines|lines|newBufferedReader)\\(|^java\\.(io\\.(InputStream|File)Reader|util\\.Scanner)\\.<init>")
+        || (uses.test("\\.Files\\.(readAllBytes|newInputStream)\\(|\\.FileInputStream\\.<init>")
+            && uses.test("\\.String\\.<init>\\(\\[B|\\.Charset(Decoder)?\\.decode\\("));
   }
 
   @Test

@@ -75,7 +75,7 @@ public final class IdentityFile {
   ///
   /// @throws IOException if the text is not a valid identity file or the passphrase is wrong
   public static BackupIdentity read(String text, char[] passphrase) throws IOException {
-    List<String> lines = text.lines().toList();
+    List<String> lines = text.lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
     if (lines.size() != 4 || !lines.getFirst().equals(FIRST_LINE)) {
       throw new IOException(
           "not a backup key file; use the .key file that swarmctl backup keygen created");

@@ -71,7 +71,8 @@ class BackupIdentityTest {
   @Test
   void anIdentityIsAFileUnderAPassphrase() throws IOException {
     String text = IdentityFile.write(alice, "correct horse".toCharArray(), random);
-    var read = IdentityFile.read(text, "correct horse".toCharArray());
+    String edited = text.replace("\n", " \r\n") + "\n";
+    var read = IdentityFile.read(edited, "correct horse".toCharArray());
     assertEquals(alice.recipient(), read.recipient());
     assertEquals(signer.keys(), read.signer());
     assertThrows(IOException.class, () -> IdentityFile.read(text, "battery".toCharArray()));

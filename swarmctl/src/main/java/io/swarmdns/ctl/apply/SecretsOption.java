@@ -1,8 +1,9 @@
 package io.swarmdns.ctl.apply;
 
-import io.swarmdns.ctl.command.TextFileDecoder;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.DeclaredSecret;
+import io.swarmdns.system.TextFileDecoder;
+import io.swarmdns.system.TextFileDecoder.Comments;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -49,7 +50,7 @@ public final class SecretsOption {
       }
       var file = directory.resolve(name);
       if (Files.isRegularFile(file) && Files.size(file) <= BYTES_MAX) {
-        secret.setValue(TextFileDecoder.decode(Files.readAllBytes(file)).strip());
+        secret.setValue(TextFileDecoder.read(file, Comments.NONE).strip());
       }
       if (secret.getValue().isEmpty()) {
         throw new IllegalArgumentException(

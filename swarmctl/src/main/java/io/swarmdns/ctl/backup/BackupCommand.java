@@ -23,6 +23,8 @@ import io.swarmdns.proto.SavedGroupInfo;
 import io.swarmdns.proto.Unsaved;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.Plural;
+import io.swarmdns.system.TextFileDecoder;
+import io.swarmdns.system.TextFileDecoder.Comments;
 import java.io.IOException;
 import java.lang.reflect.AnnotatedElement;
 import java.nio.charset.StandardCharsets;
@@ -157,7 +159,8 @@ public final class BackupCommand extends CommandGroup {
       } else {
         passphrase = BackupPassphrase.readExisting(session.context());
         identity =
-            IdentityFile.read(Files.readString(from), passphrase).believing(reply.getSigner());
+            IdentityFile.read(TextFileDecoder.read(from, Comments.NONE), passphrase)
+                .believing(reply.getSigner());
       }
       write(name + ".key", IdentityFile.write(identity, passphrase, random));
       write(name + ".pub", identity.recipient() + "\n");

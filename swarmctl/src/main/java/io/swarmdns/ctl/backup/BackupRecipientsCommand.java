@@ -13,9 +13,10 @@ import io.swarmdns.proto.BackupsRequest;
 import io.swarmdns.proto.RecipientInfo;
 import io.swarmdns.proto.RemoveRecipientRequest;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.TextFileDecoder;
+import io.swarmdns.system.TextFileDecoder.Comments;
 import java.io.IOException;
 import java.lang.reflect.AnnotatedElement;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
@@ -94,7 +95,7 @@ final class BackupRecipientsCommand extends CommandGroup {
     protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
       String text;
       try {
-        text = Files.readString(file).strip();
+        text = TextFileDecoder.read(file, Comments.NONE).strip();
       } catch (IOException e) {
         throw CommandFailure.failed(
             "cannot read public key file " + file + ": " + ExceptionText.of(e));

@@ -2,13 +2,13 @@ package io.swarmdns.ctl.bulk;
 
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.StandardInput;
-import io.swarmdns.ctl.command.TextFileDecoder;
 import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.connect.ZoneListPager;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.ListZonesRequest;
+import io.swarmdns.system.TextFileDecoder.Comments;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
 /// The `--zones` option, which replaces a command's ZONE argument with many zones.
 public final class ZonesOption {
   private static final int PAGE_SIZE = 5_000;
-  private static final Pattern NAME = Pattern.compile("[^\\s,;\"'*?\\x00\\uFFFD]+");
+  private static final Pattern NAME = Pattern.compile("[^\\s,;\"'*?]+");
 
   @Option(
       names = "--zones",
@@ -139,7 +139,7 @@ public final class ZonesOption {
         zones.add(id(name, view));
       } else if (!name.isEmpty()) {
         throw CommandFailure.usage(
-            "%s:%d: invalid line '%s'; expected one zone name per line, in UTF-8"
+            "%s:%d: invalid line '%s'; expected one zone name per line"
                 .formatted(file, i + 1, Printable.of(name)));
       }
     }
@@ -152,10 +152,6 @@ public final class ZonesOption {
       throw CommandFailure.usage(
           "--zones " + file + ": no such file; a pattern must contain * or ? and be quoted");
     }
-    byte[] bytes =
-        file.equals(StandardInput.ARGUMENT)
-            ? System.in.readAllBytes()
-            : Files.readAllBytes(Path.of(file));
-    return TextFileDecoder.decode(bytes);
+    return StandardInput.text(file, Comments.HASH_OR_SEMICOLON);
   }
 }

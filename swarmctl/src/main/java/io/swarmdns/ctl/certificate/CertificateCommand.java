@@ -11,10 +11,11 @@ import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.proto.TlsCertificateQuery;
 import io.swarmdns.proto.TlsCertificateRequest;
 import io.swarmdns.proto.TlsCertificateStatus;
+import io.swarmdns.system.TextFileDecoder;
+import io.swarmdns.system.TextFileDecoder.Comments;
 import io.swarmdns.system.pki.TrustStore;
 import java.io.IOException;
 import java.lang.reflect.AnnotatedElement;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.time.Duration;
@@ -180,7 +181,7 @@ public final class CertificateCommand extends CommandGroup {
               .setEabKey(
                   bindingFile == null
                       ? ""
-                      : Files.readString(bindingFile).replace("\ufeff", "").strip())
+                      : TextFileDecoder.read(bindingFile, Comments.NONE).strip())
               .setAllowPrivate(allowPrivate)
               .build();
       var dropped =

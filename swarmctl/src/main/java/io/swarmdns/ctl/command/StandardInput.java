@@ -1,5 +1,7 @@
 package io.swarmdns.ctl.command;
 
+import io.swarmdns.system.TextFileDecoder;
+import io.swarmdns.system.TextFileDecoder.Comments;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -23,6 +25,13 @@ public record StandardInput(Path file) implements AutoCloseable {
       kept.close();
       throw e;
     }
+  }
+
+  /// Reads the text file that an argument names, which may be standard input.
+  public static String text(String argument, Comments comments) throws IOException {
+    return argument.equals(ARGUMENT)
+        ? TextFileDecoder.read(System.in, NAME, comments)
+        : TextFileDecoder.read(Path.of(argument), comments);
   }
 
   @Override

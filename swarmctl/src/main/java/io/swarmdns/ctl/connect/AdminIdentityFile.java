@@ -2,6 +2,8 @@ package io.swarmdns.ctl.connect;
 
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.TextFileDecoder;
+import io.swarmdns.system.TextFileDecoder.Comments;
 import io.swarmdns.system.pki.PemBlocks;
 import io.swarmdns.system.pki.Pkcs10Request;
 import java.io.ByteArrayInputStream;
@@ -61,7 +63,7 @@ public record AdminIdentityFile(
       if (Files.size(path) > BYTES_MAX) {
         throw invalid(path, "is larger than " + BYTES_MAX + " bytes");
       }
-      return parse(path, Files.readString(path, StandardCharsets.US_ASCII), now);
+      return parse(path, TextFileDecoder.read(path, Comments.PEM), now);
     } catch (NoSuchFileException e) {
       throw CommandFailure.usage(
           "identity file " + path + " does not exist; create one with: swarmctl admin create");
@@ -165,7 +167,7 @@ public record AdminIdentityFile(
         throw CommandFailure.usage(
             path + " is too large for a key file: the limit is " + BYTES_MAX + " bytes");
       }
-      var blocks = PemBlocks.read(Files.readString(path, StandardCharsets.ISO_8859_1));
+      var blocks = PemBlocks.read(TextFileDecoder.read(path, Comments.PEM));
       if (blocks.size() != 1 || !blocks.getFirst().label().equals(KEY_LABEL)) {
         throw CommandFailure.usage(
             path + " must contain exactly one PEM block, of type PRIVATE KEY");

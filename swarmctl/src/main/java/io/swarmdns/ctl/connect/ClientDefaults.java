@@ -2,6 +2,8 @@ package io.swarmdns.ctl.connect;
 
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.TextFileDecoder;
+import io.swarmdns.system.TextFileDecoder.Comments;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -69,7 +71,7 @@ public final class ClientDefaults {
         throw CommandFailure.usage(
             "configuration file " + file + " is larger than the limit of " + BYTES_MAX + " bytes");
       }
-      return parse(file, Files.readAllLines(file), home);
+      return parse(file, TextFileDecoder.read(file, Comments.HASH).lines().toList(), home);
     } catch (NoSuchFileException e) {
       if (required) {
         throw CommandFailure.usage(

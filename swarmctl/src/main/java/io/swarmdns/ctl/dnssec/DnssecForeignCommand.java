@@ -10,6 +10,8 @@ import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.ForeignKeysChange;
 import io.swarmdns.proto.ZoneKeyInfo;
 import io.swarmdns.proto.ZoneRequest;
+import io.swarmdns.system.TextFileDecoder;
+import io.swarmdns.system.TextFileDecoder.Comments;
 import java.io.IOException;
 import java.lang.reflect.AnnotatedElement;
 import java.nio.file.Files;
@@ -226,7 +228,7 @@ public final class DnssecForeignCommand extends CommandGroup {
       try {
         var file = Path.of(key);
         if (Files.exists(file)) {
-          return Files.readString(file);
+          return TextFileDecoder.read(file, Comments.HASH_OR_SEMICOLON);
         }
       } catch (InvalidPathException e) {
         return key;

@@ -8,10 +8,10 @@ import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.proto.ZoneKeyPair;
+import io.swarmdns.system.TextFileDecoder;
+import io.swarmdns.system.TextFileDecoder.Comments;
 import io.swarmdns.zone.sign.PrivateKeyText;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,7 +109,7 @@ final class DnssecImportCommand extends SwarmCommand {
             .addAllParents(parents);
     var unsupported = new ArrayList<Path>();
     for (var file : files) {
-      var text = Files.readString(file, StandardCharsets.ISO_8859_1);
+      var text = TextFileDecoder.read(file, Comments.PEM);
       // The key may be retired. If the zone still publishes it, the cluster rejects the import. If
       // no other key is left, the parser reports the algorithm.
       if (PrivateKeyText.hasUnsupportedAlgorithm(text)

@@ -4,6 +4,8 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.ZoneKeyPair;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.TextFileDecoder;
+import io.swarmdns.system.TextFileDecoder.Comments;
 import io.swarmdns.zone.offline.KeyRequest;
 import io.swarmdns.zone.offline.KeyRequest.Role;
 import io.swarmdns.zone.sign.DnskeyPublicKey;
@@ -12,8 +14,6 @@ import io.swarmdns.zone.sign.KeyData;
 import io.swarmdns.zone.sign.SigningAlgorithm;
 import io.swarmdns.zone.sign.ZoneKey;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.regex.Pattern;
@@ -44,8 +44,7 @@ record KskFile(KeyRequest request) {
     }
     return key(
         file.toString(),
-        PrivateKeyParser.read(
-            file.toString(), Files.readString(file, StandardCharsets.ISO_8859_1)));
+        PrivateKeyParser.read(file.toString(), TextFileDecoder.read(file, Comments.PEM)));
   }
 
   /// @param name the key's name in messages

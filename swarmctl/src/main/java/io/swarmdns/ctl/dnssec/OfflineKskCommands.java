@@ -11,6 +11,8 @@ import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.proto.SignatureRequest;
 import io.swarmdns.proto.SignatureText;
+import io.swarmdns.system.TextFileDecoder;
+import io.swarmdns.system.TextFileDecoder.Comments;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.offline.KeyRequest;
 import io.swarmdns.zone.offline.KeyResponse;
@@ -18,7 +20,6 @@ import io.swarmdns.zone.offline.RequestText;
 import io.swarmdns.zone.sign.ZoneKey;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -153,7 +154,7 @@ final class OfflineKskCommands {
         throw CommandFailure.usage(
             "specify the KSK with --key FILE, or generate one with --new-key DIRECTORY");
       }
-      var text = Files.readString(requestFile);
+      var text = TextFileDecoder.read(requestFile, Comments.HASH_OR_SEMICOLON);
       var request = read(text);
       var zone = RequestText.zone(text);
       var out = RootCommand.of(spec).context().terminal().out();
@@ -240,7 +241,7 @@ final class OfflineKskCommands {
       var response =
           SignatureText.newBuilder()
               .setOrigin(zone.id())
-              .setText(Files.readString(file, StandardCharsets.UTF_8))
+              .setText(TextFileDecoder.read(file, Comments.HASH_OR_SEMICOLON))
               .build();
       DnssecStatusView.show(
           session, session.cluster().call(admin -> admin.takeSignatures(response)));

@@ -4,7 +4,6 @@ import io.swarmdns.ctl.command.CommandGroup;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.TextFileDecoder;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Cells;
@@ -18,10 +17,8 @@ import io.swarmdns.proto.ListKeysRequest;
 import io.swarmdns.proto.PutKeysReply.Outcome;
 import io.swarmdns.proto.PutKeysRequest;
 import io.swarmdns.proto.SharedKeyInfo;
-import java.io.FileDescriptor;
-import java.io.FileInputStream;
+import io.swarmdns.system.TextFileDecoder.Comments;
 import java.io.IOException;
-import java.io.InputStream;
 import java.lang.reflect.AnnotatedElement;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -181,11 +178,7 @@ public final class TsigKeyCommand extends CommandGroup {
     }
 
     private TsigKeyFile read() throws IOException {
-      boolean isStandardInput = file.equals(StandardInput.ARGUMENT);
-      try (InputStream in =
-          isStandardInput ? new FileInputStream(FileDescriptor.in) : new FileInputStream(file)) {
-        return TsigKeyFile.read(TextFileDecoder.readBounded(in, name()));
-      }
+      return TsigKeyFile.read(StandardInput.text(file, Comments.NAMED_CONF));
     }
 
     private String name() {

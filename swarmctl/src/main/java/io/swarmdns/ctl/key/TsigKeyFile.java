@@ -1,6 +1,5 @@
 package io.swarmdns.ctl.key;
 
-import io.swarmdns.ctl.command.TextFileDecoder;
 import io.swarmdns.ctl.syntax.ParseError;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,8 +19,7 @@ public record TsigKeyFile(
   }
 
   /// Parses a file in the syntax of BIND, Knot DNS or NSD.
-  static TsigKeyFile read(byte[] file) {
-    var text = TextFileDecoder.decode(file);
+  static TsigKeyFile read(String text) {
     var bind = new BindKeyParser(text);
     return bind.hasKeys() ? bind.read() : new KnotNsdKeyParser(text).read();
   }

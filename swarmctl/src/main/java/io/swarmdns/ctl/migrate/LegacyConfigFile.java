@@ -1,9 +1,10 @@
 package io.swarmdns.ctl.migrate;
 
 import io.swarmdns.ctl.command.StandardInput;
-import io.swarmdns.ctl.command.TextFileDecoder;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.TextFileDecoder;
+import io.swarmdns.system.TextFileDecoder.Comments;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -57,7 +58,7 @@ public record LegacyConfigFile(String name, Path directory, String text, int dep
   }
 
   private static String text(InputStream in, String name) throws IOException {
-    return TextFileDecoder.decode(TextFileDecoder.readBounded(in, name));
+    return TextFileDecoder.read(in, name, Comments.NAMED_CONF);
   }
 
   public ConfigLocation at(int line) {

@@ -15,11 +15,10 @@ import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.Operations;
 import io.swarmdns.proto.ZoneEdit;
+import io.swarmdns.system.TextFileDecoder.Comments;
 import io.swarmdns.zone.input.InvalidInputException;
 import io.swarmdns.zone.input.NameInput;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -68,15 +67,6 @@ final class RecordBatchCommand extends SwarmCommand {
       description = "File with one change per line. Default: standard input.")
   private String file = StandardInput.ARGUMENT;
 
-  private String text() throws IOException {
-    if (!file.equals(StandardInput.ARGUMENT)) {
-      return Files.readString(Path.of(file)).replace("\r", "");
-    }
-    try (var input = StandardInput.read()) {
-      return Files.readString(input.file()).replace("\r", "");
-    }
-  }
-
   @Override
   protected void checkArguments() {
     timing.check();
@@ -84,7 +74,7 @@ final class RecordBatchCommand extends SwarmCommand {
 
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
-    var lines = BatchLine.parse(text());
+    var lines = BatchLine.parse(StandardInput.text(file, Comments.HASH_OR_SEMICOLON));
     var changeset = edit.changeset(zone.id());
     var operations = new ArrayList<Operation>();
     for (var line : lines) {

@@ -53,7 +53,7 @@ public record SteeringFiles(ApplySteeringRequest request, List<Change> changes) 
     for (var file : files) {
       var definitions =
           new YamlReader(file.toString())
-              .read(Files.readString(file), SteeringDefinitions.newBuilder());
+              .read(YamlReader.text(file), SteeringDefinitions.newBuilder());
       request.addAllPools(definitions.getPoolsList()).addAllPolicies(definitions.getPoliciesList());
     }
     request.addAllImportedPools(imported.getPoolsList()).addAllPolicies(imported.getPoliciesList());

@@ -1,14 +1,14 @@
 package io.swarmdns.ctl.view;
 
-import io.swarmdns.ctl.command.TextFileDecoder;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.MatchText;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.PutViewRequest;
 import io.swarmdns.proto.View;
 import io.swarmdns.proto.ViewMatch;
+import io.swarmdns.system.TextFileDecoder;
+import io.swarmdns.system.TextFileDecoder.Comments;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -139,10 +139,7 @@ final class ViewDefinitionOptions {
   }
 
   private static List<ViewMatch> read(String file) throws IOException {
-    List<String> lines;
-    try (var in = Files.newInputStream(Path.of(file))) {
-      lines = TextFileDecoder.decode(TextFileDecoder.readBounded(in, file)).lines().toList();
-    }
+    var lines = TextFileDecoder.read(Path.of(file), Comments.NAMED_CONF).lines().toList();
     var matches = new ArrayList<ViewMatch>();
     for (int i = 0; i < lines.size(); i++) {
       var text = lines.get(i).replaceFirst("#.*", "");

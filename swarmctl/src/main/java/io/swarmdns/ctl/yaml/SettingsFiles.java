@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.yaml;
 
-import io.swarmdns.ctl.command.TextFileDecoder;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.Declarations;
+import io.swarmdns.system.TextFileDecoder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,15 +83,20 @@ public final class SettingsFiles {
   }
 
   private static YamlOutline outline(Path file) throws IOException {
-    return isReadableFile(file) ? YamlOutline.of(text(file)) : YamlOutline.OTHER;
+    if (!isReadableFile(file)) {
+      return YamlOutline.OTHER;
+    }
+    try (var in = Files.newInputStream(file)) {
+      // Without zero bytes, a file in UTF-32 or unmarked UTF-16 is recognized, and later refused
+      // with the reason.
+      var text = TextFileDecoder.preview(in.readNBytes(YamlReader.BYTES_MAX)).replace("\0", "");
+      return YamlOutline.of(withoutJsonTabs(file, text));
+    }
   }
 
-  private static String text(Path file) throws IOException {
-    try (var in = Files.newInputStream(file)) {
-      var text = TextFileDecoder.decode(in.readNBytes(YamlReader.BYTES_MAX));
-      // In JSON, a tab can only be white space (RFC 8259 §7), where the YAML parser rejects it.
-      return hasJsonName(file) ? text.replace('\t', ' ') : text;
-    }
+  /// In JSON, a tab can only be white space (RFC 8259 §7), where the YAML parser rejects it.
+  private static String withoutJsonTabs(Path file, String text) {
+    return hasJsonName(file) ? text.replace('\t', ' ') : text;
   }
 
   private void add(Path file) throws IOException {
@@ -99,7 +104,10 @@ public final class SettingsFiles {
       throw CommandFailure.refused(file + ": the file is larger than the limit of 8 MiB");
     }
     var reader = new YamlReader(file.toString());
-    all.mergeFrom(reader.read(text(file), Declarations.newBuilder()).build());
+    all.mergeFrom(
+        reader
+            .read(withoutJsonTabs(file, YamlReader.text(file)), Declarations.newBuilder())
+            .build());
     reader
         .positions()
         .forEach((name, places) -> {

@@ -10,8 +10,14 @@ import io.swarmdns.proto.FieldAnnotations;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.PoolSpec;
 import io.swarmdns.proto.TargetSpec;
+import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.InvalidTextException;
+import io.swarmdns.system.TextFileDecoder;
+import io.swarmdns.system.TextFileDecoder.Comments;
 import io.swarmdns.zone.input.InvalidInputException;
 import io.swarmdns.zone.name.Nearest;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -303,6 +309,15 @@ public final class YamlReader {
     }
   }
 
+  /// Reads the text of a YAML file. Invalid bytes are refused like any other syntax error.
+  public static String text(Path file) throws IOException {
+    try {
+      return TextFileDecoder.read(file, Comments.HASH);
+    } catch (InvalidTextException e) {
+      throw CommandFailure.refused(ExceptionText.of(e));
+    }
+  }
+
   private String scalar(Node node) {
     if (!(node instanceof ScalarNode scalar)) {
       throw error(
@@ -311,9 +326,6 @@ public final class YamlReader {
     characters += scalar.getValue().length();
     if (characters > BYTES_MAX) {
       throw error(node, "the aliases expand the file to more than 8 MiB");
-    }
-    if (scalar.getValue().indexOf('\uFFFD') >= 0) {
-      throw error(node, "the file is not valid UTF-8");
     }
     return scalar.getValue();
   }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.google.protobuf.ByteString;
 import io.swarmdns.proto.SharedKeyInfo;
+import io.swarmdns.system.TextFileDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +42,7 @@ final class TsigKeyFileFuzzTest {
   @MethodSource("files")
   @FuzzTest
   void anyBytesAreReadOrReported(byte[] bytes) {
-    var file = TsigKeyFile.read(bytes);
+    var file = TsigKeyFile.read(TextFileDecoder.preview(bytes));
     for (var fault : file.errors()) {
       assertTrue(fault.line() > 0 && fault.line() <= bytes.length + 1);
       assertFalse(fault.message().isEmpty());
@@ -61,7 +62,7 @@ final class TsigKeyFileFuzzTest {
             .build();
     for (var format : READABLE) {
       var written = format.of(info);
-      var read = TsigKeyFile.read(written.getBytes(StandardCharsets.UTF_8));
+      var read = TsigKeyFile.read(written);
       assertEquals(List.of(), read.errors(), written);
       assertEquals(1, read.keys().size(), written);
       assertEquals(request, read.keys().getFirst().request(), written);

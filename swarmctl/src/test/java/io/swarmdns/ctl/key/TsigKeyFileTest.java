@@ -3,6 +3,7 @@ package io.swarmdns.ctl.key;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.system.TextFileDecoder;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -14,7 +15,7 @@ class TsigKeyFileTest {
   private static final String SECRET = "btuy7UkvHVedk8PHxsMjIf89pPZzFi8HZ50HKHr9Zjw=";
 
   private static TsigKeyFile read(String text) {
-    return TsigKeyFile.read(text.getBytes(StandardCharsets.UTF_8));
+    return TsigKeyFile.read(TextFileDecoder.preview(text.getBytes(StandardCharsets.UTF_8)));
   }
 
   private static List<String> keys(TsigKeyFile file) {
@@ -172,7 +173,7 @@ class TsigKeyFileTest {
   }
 
   private static TsigKeyFile readEncoded(String text, Charset charset) {
-    return TsigKeyFile.read(("\ufeff" + text).getBytes(charset));
+    return TsigKeyFile.read(TextFileDecoder.preview(("\ufeff" + text).getBytes(charset)));
   }
 
   private static String bind(String name, String secret) {

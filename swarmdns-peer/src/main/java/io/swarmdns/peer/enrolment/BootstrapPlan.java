@@ -1,8 +1,8 @@
 package io.swarmdns.peer.enrolment;
 
 import io.swarmdns.proto.Role;
+import io.swarmdns.system.TextFileDecoder;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -92,7 +92,7 @@ public record BootstrapPlan(
   /// Returns 0 if the file contains anything but a number.
   private static int readNumber(Path file) throws IOException {
     try (var in = Files.newInputStream(file)) {
-      var text = new String(in.readNBytes(SIZE_FILE_BYTES_MAX), StandardCharsets.UTF_8).strip();
+      var text = TextFileDecoder.preview(in.readNBytes(SIZE_FILE_BYTES_MAX)).strip();
       return text.matches("[0-9]{1,3}") ? Integer.parseInt(text) : 0;
     }
   }

@@ -6,9 +6,10 @@ import io.swarmdns.peer.enrolment.JoinToken;
 import io.swarmdns.server.daemon.DataDirectory;
 import io.swarmdns.server.daemon.LocalHostAddress;
 import io.swarmdns.server.daemon.ServerVersion;
+import io.swarmdns.system.TextFileDecoder;
+import io.swarmdns.system.TextFileDecoder.Comments;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -106,7 +107,7 @@ public final class JoinCommand implements Callable<Integer> {
   private String token() throws IOException {
     if (tokenFile != null) {
       try (var in = Files.newInputStream(tokenFile)) {
-        return text(in);
+        return text(in, tokenFile.toString());
       }
     }
     if (token != null && !token.equals(STANDARD_INPUT)) {
@@ -114,13 +115,13 @@ public final class JoinCommand implements Callable<Integer> {
     }
     var terminal = Optional.ofNullable(System.console()).filter(java.io.Console::isTerminal);
     if (terminal.isEmpty()) {
-      return text(System.in);
+      return text(System.in, "standard input");
     }
     char[] typed = terminal.get().readPassword("join token (from swarmctl token create): ");
     return typed == null ? "" : new String(typed);
   }
 
-  private static String text(InputStream in) throws IOException {
-    return new String(in.readNBytes(TOKEN_FILE_BYTES_MAX), StandardCharsets.UTF_8);
+  private static String text(InputStream in, String name) throws IOException {
+    return TextFileDecoder.decode(in.readNBytes(TOKEN_FILE_BYTES_MAX), name, Comments.NONE);
   }
 }

@@ -25,6 +25,8 @@ import io.swarmdns.server.daemon.NodeOptions;
 import io.swarmdns.server.daemon.ServerVersion;
 import io.swarmdns.server.log.Logging;
 import io.swarmdns.system.Plural;
+import io.swarmdns.system.TextFileDecoder;
+import io.swarmdns.system.TextFileDecoder.Comments;
 import java.io.Console;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -215,7 +217,9 @@ public final class RestoreCommand implements Callable<Integer> {
   }
 
   private SavedClusters.Cluster findBackups() throws IOException {
-    var identity = IdentityFile.read(Files.readString(key), passphrase()).alsoTrusting(signers);
+    var identity =
+        IdentityFile.read(TextFileDecoder.read(key, Comments.NONE), passphrase())
+            .alsoTrusting(signers);
     var found = SavedClusters.in(from, identity);
     var out = spec.commandLine().getOut();
     if (!found.hasTrusted()) {

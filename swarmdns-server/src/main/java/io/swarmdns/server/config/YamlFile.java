@@ -1,10 +1,10 @@
 package io.swarmdns.server.config;
 
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.InvalidTextException;
+import io.swarmdns.system.TextFileDecoder;
+import io.swarmdns.system.TextFileDecoder.Comments;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -123,12 +123,12 @@ public final class YamlFile {
             "the configuration file is larger than " + SIZE_MAX + " bytes",
             "check that this is the right file");
       }
-      return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+      return TextFileDecoder.decode(bytes, file.toString(), Comments.HASH);
     } catch (NoSuchFileException e) {
       throw unreadable(
           file, "the configuration file does not exist", "specify another file with --config");
-    } catch (CharacterCodingException e) {
-      throw unreadable(file, "the configuration file is not valid UTF-8 text", "");
+    } catch (InvalidTextException e) {
+      throw new ConfigurationException(List.of(new ConfigProblem(e.location(), e.reason(), "")));
     } catch (IOException e) {
       throw unreadable(file, "cannot read the configuration file: " + ExceptionText.of(e), "");
     }

@@ -11,6 +11,8 @@ import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.config.DnstapSection;
 import io.swarmdns.server.geo.GeoCache;
 import io.swarmdns.system.TaskMonitor;
+import io.swarmdns.system.TextFileDecoder;
+import io.swarmdns.system.TextFileDecoder.Comments;
 import io.swarmdns.system.pki.TrustStore;
 import io.swarmdns.transport.Frontends;
 import java.io.IOException;
@@ -77,8 +79,11 @@ public final class ConfigFileChecks {
     configuration
         .openId()
         .clientSecretFile()
-        .ifPresent(
-            file -> check("openid.client-secret-file", problems, () -> Files.readString(file)));
+        .ifPresent(file ->
+            check(
+                "openid.client-secret-file",
+                problems,
+                () -> TextFileDecoder.read(file, Comments.NONE)));
     checkCaFile("openid.ca-file", problems, configuration.openId().caFile());
     for (var vault : configuration.backup().vaults()) {
       if (vault instanceof VaultPlace.Bucket bucket) {

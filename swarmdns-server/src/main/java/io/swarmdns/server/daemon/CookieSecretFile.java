@@ -1,8 +1,9 @@
 package io.swarmdns.server.daemon;
 
+import io.swarmdns.system.TextFileDecoder;
+import io.swarmdns.system.TextFileDecoder.Comments;
 import io.swarmdns.zone.cookie.CookieSecrets;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,7 +26,7 @@ final class CookieSecretFile {
     }
     List<byte[]> secrets = new ArrayList<>();
     int number = 0;
-    for (String line : Files.readString(file, StandardCharsets.ISO_8859_1).lines().toList()) {
+    for (String line : TextFileDecoder.read(file, Comments.HASH).lines().toList()) {
       number++;
       String text = line.strip();
       if (text.isEmpty() || text.startsWith("#")) {

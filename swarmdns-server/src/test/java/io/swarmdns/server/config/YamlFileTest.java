@@ -57,10 +57,9 @@ class YamlFileTest {
 
   @Test
   void aFileThatIsNotTextIsRefused() throws IOException {
-    var file = Files.write(directory.resolve("binary"), new byte[] {(byte) 0xff, (byte) 0xfe});
+    var file = Files.write(directory.resolve("binary"), new byte[] {(byte) 0xff});
     var e = assertThrows(ConfigurationException.class, () -> YamlFile.read(file));
-    assertTrue(
-        e.text().endsWith("binary: the configuration file is not valid UTF-8 text"), e.text());
+    assertTrue(e.text().contains("binary:1: the line is not valid UTF-8"), e.text());
   }
 
   @Test

@@ -1,6 +1,8 @@
 package io.swarmdns.system.pki;
 
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.TextFileDecoder;
+import io.swarmdns.system.TextFileDecoder.Comments;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -175,7 +177,7 @@ public final class TrustStore implements X509TrustManager {
       throw new IOException(file + " is a directory; expected a file with CA certificates");
     }
     try {
-      return PemBlocks.read(Files.readString(file, StandardCharsets.ISO_8859_1)).stream()
+      return PemBlocks.read(TextFileDecoder.read(file, Comments.PEM)).stream()
           .filter(block -> block.label().equals("CERTIFICATE"))
           .toList();
     } catch (IllegalArgumentException e) {

@@ -1,8 +1,12 @@
 package io.swarmdns.transport.tls;
 
+import io.swarmdns.system.TextFileDecoder;
+import io.swarmdns.system.TextFileDecoder.Comments;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.Reader;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -46,7 +50,10 @@ final class PemIdentity {
   }
 
   private static List<X509Certificate> certificates(Path file) throws IOException {
-    try (InputStream in = Files.newInputStream(file)) {
+    byte[] bytes = Files.readAllBytes(file);
+    String text = TextFileDecoder.preview(bytes);
+    boolean isPem = text.contains("-----BEGIN "); // DER is also accepted.
+    try (var in = new ByteArrayInputStream(isPem ? text.getBytes(StandardCharsets.UTF_8) : bytes)) {
       var certificates = CertificateFactory.getInstance("X.509").generateCertificates(in);
       if (certificates.isEmpty()) {
         throw new IOException(file + " contains no certificate");
@@ -58,7 +65,7 @@ final class PemIdentity {
   }
 
   private static PrivateKey privateKey(Path file) throws IOException {
-    try (Reader text = Files.newBufferedReader(file);
+    try (Reader text = new StringReader(TextFileDecoder.read(file, Comments.PEM));
         PEMParser parser = new PEMParser(text)) {
       JcaPEMKeyConverter converter = new JcaPEMKeyConverter();
       for (Object block = parser.readObject(); block != null; block = parser.readObject()) {

@@ -16,6 +16,8 @@ import io.swarmdns.admin.http.JsonFields;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.HttpDeadline;
+import io.swarmdns.system.TextFileDecoder;
+import io.swarmdns.system.TextFileDecoder.Comments;
 import io.swarmdns.system.pki.TrustStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,7 +27,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.ParseException;
 import java.time.Duration;
@@ -190,7 +191,7 @@ public final class OpenIdClient implements AutoCloseable {
       var both =
           encoded(options.clientId())
               + ":"
-              + encoded(Files.readString(secret).replace("\ufeff", "").strip());
+              + encoded(TextFileDecoder.read(secret, Comments.NONE).strip());
       return "Basic " + Base64.getEncoder().encodeToString(both.getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read openid.client-secret-file", e);

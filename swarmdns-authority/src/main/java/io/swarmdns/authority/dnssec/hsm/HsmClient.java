@@ -1,11 +1,12 @@
 package io.swarmdns.authority.dnssec.hsm;
 
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.TextFileDecoder;
+import io.swarmdns.system.TextFileDecoder.Comments;
 import io.swarmdns.system.pkcs11.Pkcs11;
 import io.swarmdns.system.pkcs11.Pkcs11Exception;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
@@ -200,7 +201,9 @@ final class HsmClient {
 
   private static byte[] pin(HsmOptions config) {
     try {
-      return Files.readString(config.pinFile()).strip().getBytes(StandardCharsets.UTF_8);
+      return TextFileDecoder.read(config.pinFile(), Comments.NONE)
+          .strip()
+          .getBytes(StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new HsmException(
           "cannot read the HSM PIN from " + config.pinFile() + ": " + ExceptionText.of(e));
