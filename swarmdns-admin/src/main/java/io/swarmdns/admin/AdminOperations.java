@@ -110,6 +110,7 @@ record AdminOperations(
   private void addDeclarations(BindableService service) {
     var declarations = new DeclarationHandler(context, groups, service);
     rows.unary(AdminGrpc.getExportSettingsMethod(), MANAGE, declarations::export)
+        .budgeted()
         .catchUpIf(_ -> true)
         .http("GET settings?secrets", "Returns all settings that an operator declares");
     rows.unary(AdminGrpc.getApplySettingsMethod(), PREVIEW, declarations::apply)
@@ -270,6 +271,7 @@ record AdminOperations(
         .forClusterManagers()
         .http("POST tokens 201", "Creates a join token");
     rows.unary(AdminGrpc.getListTokensMethod(), MANAGE, (_, _) -> tokens.list())
+        .budgeted()
         .forClusterManagers()
         .http("GET tokens", "Lists the join tokens");
     rows.unary(AdminGrpc.getRevokeTokenMethod(), MANAGE, tokens::revoke)
@@ -313,6 +315,7 @@ record AdminOperations(
             "POST api-keys 201",
             "Creates an API key, or an invitation if the purpose is LINK, and returns its secret");
     rows.unary(AdminGrpc.getListApiKeysMethod(), MANAGE, (_, _) -> keys.list())
+        .budgeted()
         .http("GET api-keys", "Lists API keys and browser sessions");
     rows.unary(
             AdminGrpc.getRevokeApiKeyMethod(),
@@ -399,11 +402,13 @@ record AdminOperations(
             AdminGrpc.getExportSavedZoneMethod(),
             EDIT,
             (_, request, responses) -> restore.export(request, responses))
+        .budgeted()
         .noHttp(NEEDS_BACKUP_KEY);
     rows.streaming(
             AdminGrpc.getReadSavedZoneMethod(),
             EDIT,
             (_, request, responses) -> restore.stream(request, responses))
+        .budgeted()
         .noHttp(NEEDS_BACKUP_KEY);
     rows.unary(AdminGrpc.getDrillBackupsMethod(), MANAGE, drills::drill).noHttp(NEEDS_BACKUP_KEY);
   }

@@ -9,6 +9,7 @@ import io.swarmdns.admin.node.StatusHandler;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.AdminOperation;
 import io.swarmdns.admin.rpc.OperationTable;
+import io.swarmdns.admin.rpc.ReplyBudget;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
 import io.swarmdns.admin.zone.GroupMaintenance;
 import io.swarmdns.admin.zone.ZoneMoveHandler;
@@ -46,6 +47,10 @@ public final class AdminService implements BindableService {
 
   public List<AdminOperation<?, ?>> operations() {
     return operations.all();
+  }
+
+  public ReplyBudget replyBudget() {
+    return operations.replies();
   }
 
   GroupMaintenance maintenance() {

@@ -128,6 +128,7 @@ record ZoneAdminOperations(
         .routeByGroup(ZoneRouting::groupOfEdit)
         .httpAt("POST changesets");
     rows.streaming(AdminGrpc.getPlanEditMethod(), EDIT, groups::planEdit)
+        .budgeted()
         .routeByGroup(ZoneRouting::groupOfEdit)
         .httpAt("POST changesets");
     rows.unary(AdminGrpc.getMoveZoneMethod(), EDIT, moves::move)
@@ -162,6 +163,7 @@ record ZoneAdminOperations(
             AdminGrpc.getBatchMethod(),
             READ,
             (_, request, responses) -> batches.handle(request, responses))
+        .unbudgeted()
         .forwardable()
         .noHttp("each kind of item has its own route");
 
@@ -182,15 +184,17 @@ record ZoneAdminOperations(
         .routeByGroup((locator, request) -> ZoneRouting.groupOfEdit(locator, request.getEdit()))
         .httpAt("POST timed-changes");
     rows.streaming(AdminGrpc.getPlanTimedChangeMethod(), EDIT, timed::plan)
+        .budgeted()
         .routeByGroup((locator, request) -> ZoneRouting.groupOfEdit(locator, request.getEdit()))
         .httpAt("POST timed-changes");
     rows.streaming(AdminGrpc.getEndTimedChangeMethod(), EDIT, timed::end)
         .routeByZone(EndTimedChangeRequest::getOrigin)
         .httpAt("POST zones/{zone}/timed-changes/{id}/cancel");
     rows.streaming(AdminGrpc.getPlanTimedChangeEndMethod(), EDIT, timed::planEnd)
+        .budgeted()
         .routeByZone(EndTimedChangeRequest::getOrigin)
         .httpAt("POST zones/{zone}/timed-changes/{id}/cancel");
-    var list = new TimedChangeListHandler(context, groups);
+    var list = new TimedChangeListHandler(context, groups, rows.replies());
     rows.streaming(AdminGrpc.getListTimedChangesMethod(), READ, list::list)
         .forwardable()
         .httpAt("GET timed-changes");
@@ -207,6 +211,7 @@ record ZoneAdminOperations(
         .routeByZone(CheckZoneRequest::getOrigin)
         .http("GET zones/{zone}/findings?external", "Lists the problems of a stored zone");
     rows.unary(AdminGrpc.getLookUpNamesMethod(), READ, groups.lookups()::local)
+        .neededByChanges()
         .routeByGroup((_, request) -> request.getGroup())
         .noHttp("previews and zone checks include its results");
   }
@@ -229,6 +234,7 @@ record ZoneAdminOperations(
             AdminGrpc.getCompareZoneMethod(),
             EDIT,
             new CompareHandler(context, groups, components.comparer(), primaries::source)::compare)
+        .budgeted()
         .routeByZone(CompareZoneRequest::getOrigin)
         .http("POST zones/{zone}/compare", "Compares a zone with another server");
     rows.unary(AdminGrpc.getChangeAutoPrimaryMethod(), MANAGE, primaries::changeAutoPrimary)

@@ -1,11 +1,13 @@
 package io.swarmdns.admin.http;
 
 import io.swarmdns.admin.rpc.AdminChannel;
+import io.swarmdns.admin.rpc.ReplyBudget;
 import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.authority.acl.ApiKeyScope;
 import io.swarmdns.authority.live.ResponseBudget;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.node.ClusterContext;
+import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.ApiKey;
@@ -42,12 +44,14 @@ public final class ApiCall implements AutoCloseable {
   private final Server server;
   private final ResponseBudget budget;
   private int reservedBytes;
+  private ReplyBudget.@Nullable Reservation replyMemory;
   private @Nullable ZoneId zone;
 
   /// The state that all requests to one port share.
   ///
   /// @param bodyBytes limits the memory used by large request bodies
-  record Server(ClusterContext cluster, AdminChannel admin, Semaphore bodyBytes) {}
+  record Server(
+      ClusterContext cluster, AdminChannel admin, Semaphore bodyBytes, ReplyBudget replies) {}
 
   ApiCall(WebExchange exchange, Route route, ApiKey key, Server server, ResponseBudget budget) {
     this.budget = budget;
@@ -104,7 +108,34 @@ public final class ApiCall implements AutoCloseable {
 
   /// Returns a client of the admin service that makes its calls on behalf of the request's API key.
   public AdminGrpc.AdminBlockingStub admin() {
-    return AdminGrpc.newBlockingStub(server.admin.forKey(key));
+    var admin = AdminGrpc.newBlockingStub(server.admin.forKey(key));
+    return replyMemory == null ? admin : admin.withInterceptors(new ReplyCharger(replyMemory));
+  }
+
+  /// Charges all further replies of the admin service to the [ReplyBudget], until [#retainOnly] or
+  /// the end of the request. A reply may then be rejected, so the request must change nothing.
+  public void chargeReplies() {
+    var _ = replyMemory();
+  }
+
+  /// Like [#chargeReplies], but first waits for the budget's minimum.
+  public void awaitReplyMemory() throws InterruptedException {
+    replyMemory().admit();
+  }
+
+  private ReplyBudget.Reservation replyMemory() {
+    if (replyMemory == null) {
+      replyMemory = server.replies.open(new Caller.KeyHolder(key.getName()));
+    }
+    return replyMemory;
+  }
+
+  /// Declares the serialized size of the replies that the handler still holds. A handler that
+  /// discards replies must call this method, so that a long stream does not exhaust the budget.
+  public void retainOnly(long bytes) {
+    if (replyMemory != null) {
+      replyMemory.resize(bytes);
+    }
   }
 
   /// Returns the path segment that matches the route's placeholder `{name}`.
@@ -259,12 +290,10 @@ public final class ApiCall implements AutoCloseable {
   /// Responds with the route's success status and the value as JSON.
   public void reply(Object value) throws IOException {
     boolean isChange = !route.method().equals("GET");
-    exchange.send(
-        isChange && route.parameters().contains(DryRuns.PARAMETER) && isDryRun()
-            ? 200
-            : route.status(),
-        Json.TYPE,
-        Json.text(isChange ? new ApiAdvice(route).inReply(value) : value));
+    boolean isPreview = isChange && route.parameters().contains(DryRuns.PARAMETER) && isDryRun();
+    var body = exchange.stream(isPreview ? 200 : route.status(), Json.TYPE);
+    Json.write(isChange ? new ApiAdvice(route).inReply(value) : value, body);
+    body.end();
   }
 
   /// Responds with the route's success status and an empty body.
@@ -280,5 +309,8 @@ public final class ApiCall implements AutoCloseable {
   @Override
   public void close() {
     releaseBodyBytes();
+    if (replyMemory != null) {
+      replyMemory.close();
+    }
   }
 }

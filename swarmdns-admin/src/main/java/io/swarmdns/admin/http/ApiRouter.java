@@ -3,6 +3,7 @@ package io.swarmdns.admin.http;
 import io.grpc.Context;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.rpc.AdminChannel;
+import io.swarmdns.admin.rpc.ReplyBudget;
 import io.swarmdns.authority.live.ResponseBudget;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.proto.ApiKey;
@@ -41,11 +42,12 @@ public final class ApiRouter implements WebServer.Handler {
       ApiKeyAuthenticator authenticator,
       CorsPolicy cors,
       ClusterContext cluster,
-      AdminChannel admin) {
+      AdminChannel admin,
+      ReplyBudget replies) {
     this.routes = List.copyOf(routes);
     this.authenticator = authenticator;
     this.cors = cors;
-    server = new ApiCall.Server(cluster, admin, new Semaphore(ApiCall.BODY_BYTES_MAX));
+    server = new ApiCall.Server(cluster, admin, new Semaphore(ApiCall.BODY_BYTES_MAX), replies);
   }
 
   @Override
@@ -105,8 +107,23 @@ public final class ApiRouter implements WebServer.Handler {
       if (Math.abs(call.cluster().clock().millis() - key.getCreatedMillis()) < NEW_KEY_MILLIS) {
         call.edits().awaitSettings();
       }
+      if (waitsForReplyMemory(call)) {
+        call.awaitReplyMemory();
+      }
       route.action().handle(call);
     }
+  }
+
+  /// Selects the reads and the previews. A route without a key has a fixed reply or makes a change,
+  /// and an event stream would hold its memory without end.
+  private static boolean waitsForReplyMemory(ApiCall call) {
+    var route = call.route();
+    if (route.requiredScope() == Route.RequiredScope.NONE) {
+      return false;
+    }
+    return route.method().equals("GET")
+        ? route.reply().filter(Route.Body.EVENTS::equals).isEmpty()
+        : route.parameters().contains(DryRuns.PARAMETER) && call.isDryRun();
   }
 
   /// Browsers send no API key in a CORS preflight request. The response permits nothing unless

@@ -3,6 +3,7 @@ package io.swarmdns.admin.http;
 import com.google.gson.FormattingStyle;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
+import com.google.gson.JsonIOException;
 import com.google.gson.TypeAdapter;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonWriter;
@@ -13,6 +14,8 @@ import io.swarmdns.proto.ChangeResult;
 import io.swarmdns.proto.ZonePlan;
 import io.swarmdns.transport.http.WebExchange;
 import java.io.IOException;
+import java.io.StringWriter;
+import java.io.Writer;
 import java.util.LinkedHashMap;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -23,9 +26,10 @@ public final class Json {
 
   public static final String TYPE = "application/json";
 
+  private static final FormattingStyle STYLE =
+      FormattingStyle.COMPACT.withSpaceAfterSeparators(true);
   private static final Gson WRITER =
       new GsonBuilder()
-          .setFormattingStyle(FormattingStyle.COMPACT.withSpaceAfterSeparators(true))
           .disableHtmlEscaping()
           .registerTypeHierarchyAdapter(Message.class, new MessageWriter())
           .create();
@@ -43,9 +47,66 @@ public final class Json {
 
   /// @param value any combination of maps, lists, strings, numbers, Booleans and protobuf messages
   public static String text(Object value) {
-    var text = new StringBuilder();
-    WRITER.toJson(value, text);
+    var text = new StringWriter();
+    write(value, new DirectWriter(text));
     return text.toString();
+  }
+
+  /// Like [#text], but keeps only one chunk of the text in memory. Blocks while the client is
+  /// reading.
+  static void write(Object value, WebExchange.Body body) throws IOException {
+    try {
+      write(value, new DirectWriter(new BodyWriter(body)));
+    } catch (JsonIOException e) {
+      throw new IOException("cannot send the JSON response", e);
+    }
+  }
+
+  private static void write(Object value, JsonWriter out) {
+    WRITER.toJson(value, value.getClass(), out);
+  }
+
+  /// Lets the protobuf printer write to the destination without an intermediate string.
+  private static final class DirectWriter extends JsonWriter {
+    private final Writer destination;
+
+    DirectWriter(Writer destination) {
+      super(destination);
+      this.destination = destination;
+      setFormattingStyle(STYLE);
+    }
+
+    /// Writes the field name or the separator, and returns the writer for the value itself.
+    Writer beginValue() throws IOException {
+      jsonValue("");
+      return destination;
+    }
+  }
+
+  private static final class BodyWriter extends Writer {
+    private final WebExchange.Body body;
+
+    BodyWriter(WebExchange.Body body) {
+      this.body = body;
+    }
+
+    @Override
+    public void write(char[] chars, int offset, int length) throws IOException {
+      body.write(new String(chars, offset, length));
+    }
+
+    @Override
+    public void write(String text) throws IOException {
+      body.write(text);
+    }
+
+    // The owner of the body decides when it is sent.
+
+    @Override
+    public void flush() {}
+
+    @Override
+    public void close() {}
   }
 
   private static final class MessageWriter extends TypeAdapter<Message> {
@@ -67,9 +128,9 @@ public final class Json {
             fields.put(field.getName(), message.getField(field));
           }
         }
-        out.jsonValue(text(fields));
+        Json.write(fields, out);
       } else {
-        out.jsonValue(printer.print(message));
+        printer.appendTo(message, ((DirectWriter) out).beginValue());
       }
     }
 

@@ -53,6 +53,8 @@ public record Route(
   ///
   /// @param message the type of the JSON object, or of each element of a list
   public record Body(String mediaType, Optional<Descriptor> message, boolean isList) {
+    public static final Body EVENTS = untyped("text/event-stream");
+
     public static Body of(Descriptor message) {
       return new Body(Json.TYPE, Optional.of(message), /* isList= */ false);
     }

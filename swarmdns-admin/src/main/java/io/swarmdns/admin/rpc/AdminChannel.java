@@ -31,6 +31,9 @@ public final class AdminChannel implements AutoCloseable {
   private static final Metadata.Key<String> KEY =
       Metadata.Key.of("swarmdns-key", Metadata.ASCII_STRING_MARSHALLER);
 
+  private static final Context.Key<Boolean> IN_PROCESS =
+      Context.keyWithDefault("swarmdns-in-process", false);
+
   private final io.grpc.Server server;
   private final ManagedChannel channel;
 
@@ -64,6 +67,10 @@ public final class AdminChannel implements AutoCloseable {
     channel = InProcessChannelBuilder.forAddress(address).directExecutor().disableRetry().build();
   }
 
+  static boolean isCurrentCallInProcess() {
+    return IN_PROCESS.get();
+  }
+
   public AdminGrpc.AdminBlockingStub stub() {
     return AdminGrpc.newBlockingStub(channel);
   }
@@ -83,7 +90,8 @@ public final class AdminChannel implements AutoCloseable {
 
       return Contexts.interceptCall(
           Context.current()
-              .withValues(Caller.KEY, callers.apply(headers), SettingsWriter.COMMENT, comment),
+              .withValues(Caller.KEY, callers.apply(headers), SettingsWriter.COMMENT, comment)
+              .withValue(IN_PROCESS, true),
           call,
           headers,
           next);

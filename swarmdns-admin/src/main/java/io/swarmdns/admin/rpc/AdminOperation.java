@@ -25,6 +25,8 @@ public final class AdminOperation<Q, R> {
   private Optional<String> customRoute = Optional.empty();
   private Optional<String> httpExclusion = Optional.empty();
   private boolean managesCluster;
+  private boolean isBudgeted;
+  private boolean isNeededByChanges;
 
   /// @param line the HTTP method, path, query parameters and success status, such as `POST grants
   ///   201`
@@ -36,6 +38,7 @@ public final class AdminOperation<Q, R> {
   AdminOperation(
       MethodDescriptor<Q, R> method, Permission permission, ServerCallHandler<Q, R> handler) {
     this.permission = permission;
+    isBudgeted = permission == Permission.READ;
     definition = ServerMethodDefinition.create(method, handler);
   }
 
@@ -66,6 +69,33 @@ public final class AdminOperation<Q, R> {
 
   boolean catchesUp(Q request) {
     return needsCurrentData.test(request);
+  }
+
+  /// Subjects the operation to the [ReplyBudget], which may discard a reply, so the operation must
+  /// change nothing. This is the default for [Permission#READ].
+  public AdminOperation<Q, R> budgeted() {
+    isBudgeted = true;
+    return this;
+  }
+
+  /// Exempts an operation that may commit changes from the [ReplyBudget].
+  public AdminOperation<Q, R> unbudgeted() {
+    isBudgeted = false;
+    return this;
+  }
+
+  public boolean isBudgeted() {
+    return isBudgeted;
+  }
+
+  /// Exempts the calls of other nodes from the [ReplyBudget], because changes depend on them.
+  public AdminOperation<Q, R> neededByChanges() {
+    isNeededByChanges = true;
+    return this;
+  }
+
+  boolean isNeededByChanges() {
+    return isNeededByChanges;
   }
 
   /// Starts the handler on the connection's event loop, so the handler must never block.

@@ -29,6 +29,7 @@ public final class OperationTable {
   private final AccessControl access;
   private final NodeRoleInterceptor roles;
   private final CallExecutor calls;
+  private final ReplyBudget replies = ReplyBudget.ofHeap();
 
   /// The pool for streaming calls. It has no queue, because a slow client can occupy a thread for a
   /// long time.
@@ -66,7 +67,13 @@ public final class OperationTable {
         permission,
         (request, responses) ->
             calls.respond(
-                responses, levels, () -> handler.handle(admit(method, request), request)));
+                responses,
+                levels,
+                () -> {
+                  try (var _ = ReplyBudgetInterceptor.retainCurrent()) {
+                    return handler.handle(admit(method, request), request);
+                  }
+                }));
   }
 
   /// Adds an operation that runs in the pool for long calls, such as those that wait for the client
@@ -78,7 +85,12 @@ public final class OperationTable {
         permission,
         (request, responses) ->
             streamingCalls.run(
-                responses, () -> handler.handle(admit(method, request), request, responses)));
+                responses,
+                () -> {
+                  try (var _ = ReplyBudgetInterceptor.retainCurrent()) {
+                    handler.handle(admit(method, request), request, responses);
+                  }
+                }));
   }
 
   /// Checks the caller's permission, and catches up if the row requires that. Blocks.
@@ -132,7 +144,17 @@ public final class OperationTable {
       Permission permission,
       BiConsumer<Q, ResponseStream<R>> start) {
     ServerCalls.UnaryMethod<Q, R> invoke =
-        (request, observer) -> start.accept(request, new ResponseStream<>(observer));
+        (request, observer) -> {
+          var responses = new ResponseStream<>(observer);
+          try {
+            // Waiting inside a pool would let one credential occupy all of its threads.
+            ReplyBudgetInterceptor.admitCurrentCall();
+          } catch (InterruptedException | StatusRuntimeException e) {
+            responses.fail(CallExecutor.status(e));
+            return;
+          }
+          start.accept(request, responses);
+        };
     var handler =
         method.getType().serverSendsOneMessage()
             ? ServerCalls.asyncUnaryCall(invoke)
@@ -162,6 +184,10 @@ public final class OperationTable {
     return calls;
   }
 
+  public ReplyBudget replies() {
+    return replies;
+  }
+
   public NodeRoleInterceptor roles() {
     return roles;
   }
@@ -184,6 +210,7 @@ public final class OperationTable {
         service.build(),
         new ForwardedCallInterceptor(this, new SettingsBarrier(context.state())),
         roles,
+        new ReplyBudgetInterceptor(this),
         new DiagnosticsInterceptor(),
         new ZoneRouting(context, this, isLocal),
         new ZoneVisibilityInterceptor(context));

@@ -8,15 +8,18 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
+import io.swarmdns.admin.rpc.ReplyBudget;
 import io.swarmdns.admin.rpc.ZoneNotFound;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.peer.channel.ResponseStream;
 import io.swarmdns.proto.ListTimedChangesRequest;
 import io.swarmdns.proto.TimedChangeInfo;
 import io.swarmdns.proto.TimedChangeList;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -26,7 +29,8 @@ import java.util.stream.Stream;
 
 /// Lists the timed changes of one zone or of all placement groups. A forwarded call lists only one
 /// group. Blocks.
-public record TimedChangeListHandler(AdminContext context, GroupHandlerRegistry groups) {
+public record TimedChangeListHandler(
+    AdminContext context, GroupHandlerRegistry groups, ReplyBudget replies) {
   private static final int CHUNK_BYTES = 256 << 10;
 
   /// After this time, the steps of a placement group are previewed without the other nodes.
@@ -35,11 +39,22 @@ public record TimedChangeListHandler(AdminContext context, GroupHandlerRegistry 
   public void list(
       Actor actor, ListTimedChangesRequest request, ResponseStream<TimedChangeList> responses)
       throws InterruptedException {
+    try (var memory = replies.open(Caller.current())) {
+      list(actor, request, responses, memory);
+    }
+  }
+
+  private void list(
+      Actor actor,
+      ListTimedChangesRequest request,
+      ResponseStream<TimedChangeList> responses,
+      ReplyBudget.Reservation memory)
+      throws InterruptedException {
     var piece = TimedChangeList.newBuilder();
     var all = new ArrayList<TimedChangeInfo>();
     for (int number : groupsOf(request)) {
       try {
-        all.addAll(inGroup(actor, number, request));
+        all.addAll(inGroup(actor, number, request, memory));
       } catch (StatusRuntimeException e) {
         if (e.getStatus().getCode() != Status.Code.UNAVAILABLE || !request.getOrigin().isEmpty()) {
           throw e;
@@ -48,12 +63,16 @@ public record TimedChangeListHandler(AdminContext context, GroupHandlerRegistry 
       }
     }
     all.sort(Comparator.comparing(TimedChangeInfo::getOrigin));
+    var unsent = new ArrayDeque<>(all);
+    all.clear();
     int bytes = 0;
-    for (var change : all) {
+    while (!unsent.isEmpty()) {
+      var change = unsent.remove();
       piece.addChanges(change);
       bytes += change.getSerializedSize();
       if (bytes >= CHUNK_BYTES) {
         responses.sendBlocking(piece.build());
+        memory.add(-bytes);
         piece.clear();
         bytes = 0;
       }
@@ -78,26 +97,30 @@ public record TimedChangeListHandler(AdminContext context, GroupHandlerRegistry 
         .toList();
   }
 
-  private List<TimedChangeInfo> inGroup(Actor actor, int number, ListTimedChangesRequest request)
+  private List<TimedChangeInfo> inGroup(
+      Actor actor, int number, ListTimedChangesRequest request, ReplyBudget.Reservation memory)
       throws InterruptedException {
     if (context.clusterSettings().featureLevel() < FeatureLevel.TIMED_CHANGES) {
       return List.of(); // The holders may not know this call.
     }
     var handlers = groups.find(number);
     if (handlers.isPresent() || ForwardedCallInterceptor.group().isPresent()) {
-      return inHeldGroup(actor, handlers.orElseGet(groups::current).group(), request);
+      return inHeldGroup(actor, handlers.orElseGet(groups::current).group(), request, memory);
     }
-    return new TimedChangeLookup(context).atHolder(number, request);
+    return new TimedChangeLookup(context).atHolder(number, request, memory::add);
   }
 
   private List<TimedChangeInfo> inHeldGroup(
-      Actor actor, GroupContext group, ListTimedChangesRequest request)
+      Actor actor,
+      GroupContext group,
+      ListTimedChangesRequest request,
+      ReplyBudget.Reservation memory)
       throws InterruptedException {
     var lookup = new TimedChangeLookup(context);
     var deadline = Deadline.after(FORECAST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     var stored = new StoredNames(context, groups.lookups(), Optional.of(deadline));
     if (!request.getOrigin().isEmpty()) {
-      return lookup.withForecast(group, Arguments.zone(request.getOrigin()), stored);
+      return lookup.withForecast(group, Arguments.zone(request.getOrigin()), stored, memory);
     }
     var isReadable = actor.scope().readable(context.clusterSettings(), actor.apiKey());
     var changes = new ArrayList<TimedChangeInfo>();
@@ -108,7 +131,7 @@ public record TimedChangeListHandler(AdminContext context, GroupHandlerRegistry 
           && !version.notes().isEmpty()
           && isReadable.test(zone.id())
           && context.locator().groupOf(zone.id()).orElse(-1) == group.number()) {
-        changes.addAll(lookup.withForecast(group, zone.id(), stored));
+        changes.addAll(lookup.withForecast(group, zone.id(), stored, memory));
       }
     }
     return changes;

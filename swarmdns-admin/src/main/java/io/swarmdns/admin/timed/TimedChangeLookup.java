@@ -4,6 +4,7 @@ import io.swarmdns.admin.guard.PlanReview;
 import io.swarmdns.admin.lookup.StoredNames;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.admin.rpc.ReplyBudget;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.PlannedZones;
 import io.swarmdns.authority.submit.GroupContext;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 
 /// Reads timed changes from this node or from another holder. Blocks.
 public record TimedChangeLookup(AdminContext context) {
@@ -42,7 +44,7 @@ public record TimedChangeLookup(AdminContext context) {
             .groups()
             .apply(number.getAsInt())
             .map(group -> inZone(group, zone))
-            .orElseGet(() -> atHolder(number.getAsInt(), request));
+            .orElseGet(() -> atHolder(number.getAsInt(), request, _ -> {}));
     if (!changes.isEmpty()) {
       throw Arguments.failedPrecondition(
           "zone %s has timed changes, which could no longer run; confirm or cancel them first, see swarmctl change list %1$s"
@@ -50,7 +52,9 @@ public record TimedChangeLookup(AdminContext context) {
     }
   }
 
-  List<TimedChangeInfo> atHolder(int group, ListTimedChangesRequest request) {
+  /// @param onReceived receives the size of each message
+  List<TimedChangeInfo> atHolder(
+      int group, ListTimedChangesRequest request, LongConsumer onReceived) {
     return context
         .remoteGroups()
         .call(
@@ -59,7 +63,10 @@ public record TimedChangeLookup(AdminContext context) {
               var changes = new ArrayList<TimedChangeInfo>();
               admin
                   .listTimedChanges(request)
-                  .forEachRemaining(it -> changes.addAll(it.getChangesList()));
+                  .forEachRemaining(piece -> {
+                    onReceived.accept(piece.getSerializedSize());
+                    changes.addAll(piece.getChangesList());
+                  });
               return changes;
             });
   }
@@ -73,14 +80,17 @@ public record TimedChangeLookup(AdminContext context) {
     }
   }
 
-  /// Like [#inZone], with the reasons why changes will stop.
-  List<TimedChangeInfo> withForecast(GroupContext group, ZoneId id, StoredNames stored)
+  /// Like [#inZone], with the reasons why changes will stop. Adds the result to the reservation.
+  List<TimedChangeInfo> withForecast(
+      GroupContext group, ZoneId id, StoredNames stored, ReplyBudget.Reservation memory)
       throws InterruptedException {
     try (var zone = group.store().lease(id).orElse(null);
         var request = new PlannedZones(group.state())) {
       if (zone == null) {
         return List.of();
       }
+      long storedBytes = TimedNotes.storedBytes(zone.get().notes());
+      memory.add(storedBytes);
       var changes = TimedNotes.changes(zone.get().notes());
       var judge =
           new StepJudge(
@@ -90,7 +100,10 @@ public record TimedChangeLookup(AdminContext context) {
       var obstacles =
           new StepForecast(judge, request, zone.get())
               .obstacles(new RelatedChanges(id.origin(), changes), changes);
-      return describe(zone.get(), changes, obstacles);
+      var described = describe(zone.get(), changes, obstacles);
+      memory.add(
+          described.stream().mapToLong(TimedChangeInfo::getSerializedSize).sum() - storedBytes);
+      return described;
     }
   }
 

@@ -41,7 +41,7 @@ class ApiEditSubmitterTest {
           }
         };
     try (var admin = new AdminChannel(service, Runnable::run)) {
-      var server = new ApiCall.Server(null, admin, new Semaphore(0));
+      var server = new ApiCall.Server(null, admin, new Semaphore(0), null);
       var key = ApiKey.newBuilder().setName("test").build();
       new ApiCall(null, null, key, server, ResponseBudget.remaining(budget))
           .edits()

@@ -21,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +54,17 @@ public final class TimedNotes {
         (id, header) -> changes.add(new TimedChange(header, rrsets.getOrDefault(id, List.of()))));
     changes.sort(ORDER);
     return changes;
+  }
+
+  /// Returns the size of a zone's stored timed changes, without decoding them.
+  public static long storedBytes(ZoneNotes notes) {
+    var bytes = new AtomicLong();
+    notes.forEach((_, type, note) -> {
+      if (NoteKind.TIMED.has(type) && note != null) {
+        note.records().forEach(record -> bytes.addAndGet(record.length));
+      }
+    });
+    return bytes.get();
   }
 
   public static Optional<TimedChange> find(ZoneNotes notes, String id) {

@@ -101,7 +101,8 @@ final class WebServices implements AutoCloseable {
                       authenticator,
                       new CorsPolicy(api.corsOrigins()),
                       context,
-                      admin))));
+                      admin,
+                      service.replyBudget()))));
       LOG.info(
           "serving the HTTP API and the web page at {}; to sign in, run: swarmctl web",
           options.webUrl().orElseThrow());
@@ -118,7 +119,8 @@ final class WebServices implements AutoCloseable {
                   authenticator,
                   CorsPolicy.NONE,
                   context,
-                  admin)));
+                  admin,
+                  service.replyBudget())));
       LOG.info(
           "serving /nic/update (dyndns2) {} TLS on {}",
           dyndns.isEncrypted() ? "with" : "without",

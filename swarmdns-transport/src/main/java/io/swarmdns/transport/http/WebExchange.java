@@ -194,9 +194,16 @@ public final class WebExchange {
       this.type = type;
     }
 
+    /// Sends a long text in chunks, so that a slow client keeps only one chunk in memory.
     public void write(String more) throws IOException {
-      if (text.append(more).length() >= CHUNK_BYTES) {
-        flush();
+      for (int from = 0; from < more.length(); ) {
+        int to = from + Math.clamp(CHUNK_BYTES - text.length(), 1, more.length() - from);
+        text.append(more, from, to);
+        from = to;
+        // A surrogate pair can only be encoded as a whole.
+        if (text.length() >= CHUNK_BYTES && !Character.isHighSurrogate(more.charAt(to - 1))) {
+          flush();
+        }
       }
     }
 

@@ -94,6 +94,9 @@ record AdminRoute<Q, R>(AdminOperation<Q, R> row, AdminOperation.HttpRoute http)
       throw new ApiException(403, ApiKeys.NO_CLUSTER_MANAGER);
     }
     call.requireKnownParameters();
+    if (row.isBudgeted()) {
+      call.awaitReplyMemory();
+    }
     var request = emptyRequest().newBuilderForType();
     AdminRoutes.read(arguments(call, body(call, shown)), request);
     Paging.prepare(call, request);

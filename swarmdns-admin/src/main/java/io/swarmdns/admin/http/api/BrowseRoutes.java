@@ -52,7 +52,7 @@ public final class BrowseRoutes {
     try (var context = Context.current().withCancellation()) {
       var previous = context.attach();
       try {
-        var json = read(call.admin().readZone(request.build()), page);
+        var json = read(call, call.admin().readZone(request.build()), page);
         if ((request.getUsage() || !request.getUnused().isEmpty())
             && !json.containsKey("coverage")) {
           throw ApiException.invalid(
@@ -65,13 +65,15 @@ public final class BrowseRoutes {
     }
   }
 
-  private static Map<String, Object> read(Iterator<ZonePiece> pieces, RRsetPage page) {
+  private static Map<String, Object> read(
+      ApiCall call, Iterator<ZonePiece> pieces, RRsetPage page) {
     var first = pieces.next();
     first.getRrsetsList().forEach(page::add);
     var last = first;
     while (page.needsMore(first.getZone()) && pieces.hasNext()) {
       last = pieces.next();
       last.getRrsetsList().forEach(page::add);
+      call.retainOnly(page.bytes());
     }
     var json = page.toJson(first.getZone());
     if (last.hasCoverage()) {

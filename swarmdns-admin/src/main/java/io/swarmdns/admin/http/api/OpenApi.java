@@ -55,7 +55,9 @@ public final class OpenApi {
           if ("".equals(cached.get())) {
             cached.set(Json.text(new OpenApi().document(described, version)));
           }
-          call.exchange().send(200, Json.TYPE, String.valueOf(cached.get()));
+          var body = call.stream();
+          body.write(String.valueOf(cached.get()));
+          body.end();
         });
   }
 

@@ -40,6 +40,7 @@ final class RRsetPage {
   private final @Nullable Position after;
   private final TreeMap<Position, NotedRRset> rrsets;
   private final Map<String, Integer> recordsByType = new TreeMap<>();
+  private long bytes;
   private int skippedRecords;
   private boolean hasMore;
 
@@ -117,10 +118,16 @@ final class RRsetPage {
       return;
     }
     rrsets.put(position, rrset);
+    bytes += rrset.getSerializedSize();
     if (rrsets.size() > limit) {
-      rrsets.pollLastEntry();
+      bytes -= rrsets.pollLastEntry().getValue().getSerializedSize();
       hasMore = true;
     }
+  }
+
+  /// Returns the serialized size of the RRsets on the page.
+  long bytes() {
+    return bytes;
   }
 
   /// Returns whether the remaining RRsets of the zone are needed.

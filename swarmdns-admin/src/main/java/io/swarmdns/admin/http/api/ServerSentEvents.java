@@ -68,7 +68,7 @@ public final class ServerSentEvents {
                     + " the reason why changes are impossible, if any (obstacle), and, with the parameter"
                     + " 'steering', the pools and steering policies when they change (steering)",
                 this::send)
-            .withReply(Route.Body.untyped("text/event-stream")));
+            .withReply(Route.Body.EVENTS));
   }
 
   private void send(ApiCall call) throws IOException, InterruptedException {
@@ -80,16 +80,20 @@ public final class ServerSentEvents {
               + " event streams; connect to another node");
     }
     boolean wantsSteering = call.flag("steering", false);
+    if (wantsSteering) {
+      call.chargeReplies();
+    }
     Map<String, Object> sentSteering = Map.of();
     var waiting = new LinkedBlockingQueue<ZoneSerial>(QUEUED_MAX);
     listeners.add(waiting);
     try {
       call.exchange().setHeader("X-Accel-Buffering", "no");
-      var body = call.exchange().stream(200, "text/event-stream");
+      var body = call.exchange().stream(200, Route.Body.EVENTS.mediaType());
       while (listeners.contains(waiting)
           && isValid(call)
           && call.exchange().method().equals("GET")) {
         subscribeToGroups();
+        call.retainOnly(0);
         body.write(statusEvents(call));
         var steering = wantsSteering ? SteeringRoutes.event(call) : sentSteering;
         if (!steering.equals(sentSteering)) {

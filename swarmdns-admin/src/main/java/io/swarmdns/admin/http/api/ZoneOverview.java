@@ -31,6 +31,10 @@ final class ZoneOverview {
   private static final int PAGE_SIZE = 100;
   private static final int PAGE_SIZE_MAX = 10_000;
   private static final int OFFSET_MAX = 100_000;
+
+  /// The typical serialized size of a listed zone.
+  private static final long ZONE_BYTES = 128;
+
   private static final String IDNA_PREFIX = "xn--";
 
   private ZoneOverview() {}
@@ -82,6 +86,7 @@ final class ZoneOverview {
               if (found.size() > 2 * end) {
                 keepFirst(found, order, end + 1);
               }
+              call.retainOnly(found.size() * ZONE_BYTES);
               return !sort.isEmpty() || found.size() <= end;
             });
     keepFirst(found, order, end + 1);

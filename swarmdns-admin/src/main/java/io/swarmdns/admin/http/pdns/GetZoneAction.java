@@ -105,6 +105,8 @@ record GetZoneAction(ApiCall call, ZoneId id) {
         addIfVisible(withDisabled ? rrset : rrset.toBuilder().clearDisabled().build(), part);
       }
       bytes += piece.getSerializedSize();
+      // The minimum reservation covers one part, so a response that has started is not rejected.
+      call.retainOnly(0);
       if (bytes > SORTED_BYTES_MAX || !pieces.hasNext()) {
         part.sort(ORDER);
         for (var each : part) {

@@ -78,6 +78,7 @@ final class ListZonesAction {
       fields.remove("edited_serial");
     }
     list.add(fields);
+    call.retainOnly(0);
     return true;
   }
 }

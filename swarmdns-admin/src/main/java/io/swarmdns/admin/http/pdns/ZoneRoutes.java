@@ -193,6 +193,7 @@ final class ZoneRoutes {
               .collect(Collectors.joining());
       var shown = isJson ? Json.text(text) : text;
       body.write(isJson ? shown.substring(1, shown.length() - 1) : shown);
+      call.retainOnly(0);
     }
     body.write(isJson ? "\"}" : "");
     body.end();

@@ -1,16 +1,20 @@
 package io.swarmdns.admin.zone.batch;
 
 import io.grpc.Context;
+import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
+import io.swarmdns.admin.rpc.ReplyBudget;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
 import io.swarmdns.admin.zone.GroupHandlers;
+import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.peer.channel.ResponseStream;
 import io.swarmdns.proto.BatchItem;
 import io.swarmdns.proto.BatchRequest;
 import io.swarmdns.proto.BatchResult;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -23,6 +27,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /// Handles batch calls. Splits each batch by placement group, and runs each part on this node or on
 /// a node that holds the group. Only a few batches run concurrently, which limits memory use; the
@@ -73,11 +78,34 @@ public final class BatchHandler {
         () -> {
           // The permit is released before the results are sent, so that a slow client does not
           // delay other batches.
-          for (var result : runWithPermit(request, responses)) {
-            responses.sendBlocking(result);
+          try (var memory = items.operations().replies().open(Caller.current())) {
+            var results =
+                new ArrayDeque<>(charged(request, runWithPermit(request, responses), memory));
+            while (!results.isEmpty()) {
+              responses.sendBlocking(results.remove());
+            }
           }
           responses.complete();
         });
+  }
+
+  /// Reserves memory for the results of the reading items. If they do not fit, the client must
+  /// repeat these items individually. The results of changes are always kept.
+  private static List<BatchResult> charged(
+      BatchRequest request, List<BatchResult> results, ReplyBudget.Reservation memory) {
+    var reads =
+        IntStream.range(0, results.size())
+            .filter(i -> !BatchItemHandler.isChange(request.getItems(i)))
+            .boxed()
+            .toList();
+    try {
+      memory.resize(reads.stream().mapToLong(i -> results.get(i).getSerializedSize()).sum());
+      return results;
+    } catch (StatusRuntimeException e) {
+      var remaining = new ArrayList<>(results);
+      reads.forEach(i -> remaining.set(i, BatchItemHandler.retryIndividually(e)));
+      return remaining;
+    }
   }
 
   private List<BatchResult> runWithPermit(BatchRequest request, ResponseStream<?> responses)

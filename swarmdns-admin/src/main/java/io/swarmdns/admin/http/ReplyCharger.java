@@ -1,0 +1,63 @@
+package io.swarmdns.admin.http;
+
+import com.google.protobuf.MessageLite;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
+import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.swarmdns.admin.rpc.ReplyBudget;
+import io.swarmdns.transport.core.Listener;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Adds each message that an HTTP request receives from the admin service to the request's
+/// reservation. A message that does not fit ends the call with the budget's rejection.
+record ReplyCharger(ReplyBudget.Reservation reservation) implements ClientInterceptor {
+  @Override
+  public <Q, R> ClientCall<Q, R> interceptCall(
+      MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+    var call = next.newCall(method, options);
+    return new SimpleForwardingClientCall<>(call) {
+      @Override
+      public void start(Listener<R> listener, Metadata headers) {
+        super.start(new ChargingListener<>(listener, call), headers);
+      }
+    };
+  }
+
+  private final class ChargingListener<R> extends SimpleForwardingClientCallListener<R> {
+    private final ClientCall<?, R> call;
+    private @Nullable Status rejection;
+
+    ChargingListener(ClientCall.Listener<R> listener, ClientCall<?, R> call) {
+      super(listener);
+      this.call = call;
+    }
+
+    @Override
+    public void onMessage(R reply) {
+      if (rejection != null) {
+        return;
+      }
+      try {
+        reservation.add(((MessageLite) reply).getSerializedSize());
+      } catch (StatusRuntimeException e) {
+        rejection = e.getStatus();
+        call.cancel("the reply exceeds the memory budget", null);
+        return;
+      }
+      super.onMessage(reply);
+    }
+
+    @Override
+    public void onClose(Status status, Metadata trailers) {
+      super.onClose(Objects.requireNonNullElse(rejection, status), trailers);
+    }
+  }
+}
