@@ -12,7 +12,6 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.rpc.ReplyBudget;
-import io.swarmdns.transport.core.Listener;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +24,7 @@ record ReplyCharger(ReplyBudget.Reservation reservation) implements ClientInterc
     var call = next.newCall(method, options);
     return new SimpleForwardingClientCall<>(call) {
       @Override
-      public void start(Listener<R> listener, Metadata headers) {
+      public void start(ClientCall.Listener<R> listener, Metadata headers) {
         super.start(new ChargingListener<>(listener, call), headers);
       }
     };

@@ -51,8 +51,8 @@ public final class ReplyBudget {
   ReplyBudget(long totalBytes, Duration timeout) {
     this.totalBytes = totalBytes;
     this.timeout = timeout;
-    // A credential may run 4 to 32 requests, and so cannot fill a pool of the admin service.
-    minimumBytes = Math.clamp(MINIMUM_BYTES, totalBytes / 128, totalBytes / 16);
+    // A credential may run 4 to 24 requests, or 48 forwarded ones, and so cannot fill a call pool.
+    minimumBytes = Math.clamp(MINIMUM_BYTES, totalBytes / 96, totalBytes / 16);
     hardLimits = new Limits(totalBytes / 2, totalBytes);
     clientLimits = new Limits(totalBytes / 4, totalBytes / 4 * 3);
   }
