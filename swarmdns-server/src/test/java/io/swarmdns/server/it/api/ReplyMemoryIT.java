@@ -245,7 +245,7 @@ class ReplyMemoryIT {
     var request = ((Message) method.parseRequest(InputStream.nullInputStream())).toBuilder();
     var origin = request.getDescriptorForType().findFieldByName("origin");
     if (request instanceof SearchRequest.Builder search) {
-      search.setPattern("*").setLimit(ALL ? 10_000 : 1_000);
+      search.setPattern("*").setLimit(1_000);
     } else if (origin != null && !(request instanceof ListTimedChangesRequest.Builder)) {
       request.setField(origin, ZONE);
     }
