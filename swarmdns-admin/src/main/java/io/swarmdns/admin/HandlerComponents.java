@@ -4,9 +4,13 @@ import io.swarmdns.admin.node.StatusSources;
 import io.swarmdns.admin.rpc.IssuerStore;
 import io.swarmdns.authority.dnssec.DnskeyCheck;
 import io.swarmdns.authority.leader.LeaderClient;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.xfrin.ZoneComparer;
 import io.swarmdns.cluster.backup.vault.ExternalVaults;
 import io.swarmdns.cluster.backup.vault.ReachableVaults;
+import io.swarmdns.zone.name.ZoneId;
+import java.util.List;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
@@ -17,6 +21,7 @@ import java.util.function.Supplier;
 ///   operation
 /// @param leaders clients that submit edits to the leader of any placement group
 /// @param comparer compares zones with other servers
+/// @param refusedNotifies returns the warnings about the refused NOTIFY messages for a zone
 /// @param nameServers checks which DNSSEC keys a zone's name servers serve
 public record HandlerComponents(
     StatusSources status,
@@ -25,4 +30,5 @@ public record HandlerComponents(
     ExternalVaults externalVaults,
     IntFunction<LeaderClient> leaders,
     Supplier<ZoneComparer> comparer,
+    Function<ZoneId, List<Problem>> refusedNotifies,
     DnskeyCheck nameServers) {}

@@ -79,7 +79,10 @@ record ZoneAdminOperations(
         .forwardable()
         .http(
             "GET deleted-zones?contains", "Lists deleted zones and whether each can be undeleted");
-    rows.unary(AdminGrpc.getGetZoneMethod(), READ, (_, request) -> zones.get(request))
+    rows.unary(
+            AdminGrpc.getGetZoneMethod(),
+            READ,
+            (_, request) -> zones.get(request, components.refusedNotifies()))
         .routeByZone(ZoneRequest::getOrigin)
         .http(
             "GET zones/{zone}/info?warnings",

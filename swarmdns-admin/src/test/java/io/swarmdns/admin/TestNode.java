@@ -350,6 +350,7 @@ public final class TestNode implements AutoCloseable {
             new NoExternalVaults(),
             this::leader,
             () -> SecondaryTestNodes.refreshScheduler(this).comparer(),
+            _ -> List.of(),
             new DnskeyCheck(state::settings, Map::of, rrsets));
     service = new AdminService(context, components);
     var loopback = InetAddress.getLoopbackAddress();

@@ -85,12 +85,13 @@ class TransferFromPrimaryTest {
   }
 
   private RunningServer primary(PrimaryServer kind) throws Exception {
+    return primary(kind, "primary");
+  }
+
+  private RunningServer primary(PrimaryServer kind, String name) throws Exception {
     kind.program().assumeInstalled();
     return RunningServer.start(
-        kind,
-        directory.resolve("primary"),
-        FreePort.choose(),
-        List.of(new TestZoneFile(ZONE, file())));
+        kind, directory.resolve(name), FreePort.choose(), List.of(new TestZoneFile(ZONE, file())));
   }
 
   private Path file() throws IOException {
@@ -445,9 +446,41 @@ class TransferFromPrimaryTest {
         var request =
             from(lagging.address()).addAddresses("127.0.0.1:" + ahead.address().getPort());
         awaitRefresh(node.admin().followPrimaries(request.setMustBeNew(true).build()));
-        refresh();
         assertEquals(recordsAt(ahead.address()), localRecords());
       }
+    }
+  }
+
+  @Test
+  void oneRefreshReachesTheNewestSerialOfAllPrimaries() throws Exception {
+    try (var first = primary(PrimaryServer.KNOT, "first");
+        var second = primary(PrimaryServer.KNOT, "second");
+        var third = primary(PrimaryServer.KNOT, "third")) {
+      var request =
+          from(first.address())
+              .addAddresses("127.0.0.1:" + second.address().getPort())
+              .addAddresses("127.0.0.1:" + third.address().getPort());
+      awaitRefresh(node.admin().followPrimaries(request.setMustBeNew(true).build()));
+      addHosts(first, 1);
+      addHosts(second, 2);
+      addHosts(third, 3);
+
+      refresh();
+
+      assertEquals(4, node.admin().getPrimaries(zone()).getSerial());
+      assertEquals(recordsAt(third.address()), localRecords());
+    }
+  }
+
+  /// Raises the serial once for each host.
+  private static void addHosts(RunningServer primary, int count) throws IOException {
+    var resolver = new SimpleResolver(primary.address());
+    resolver.setTSIGKey(KEY);
+    resolver.setTCP(true);
+    for (int i = 0; i < count; i++) {
+      var update = new Update(Name.fromString(ZONE));
+      update.add(Name.fromString("host" + i + "." + ZONE), Type.A, 300, "192.0.2.7");
+      assertEquals(Rcode.NOERROR, resolver.send(update).getRcode());
     }
   }
 }

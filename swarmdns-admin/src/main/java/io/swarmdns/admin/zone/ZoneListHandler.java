@@ -10,6 +10,7 @@ import io.swarmdns.admin.rpc.HistoryAccess;
 import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.admin.zone.edit.ViewWarnings;
 import io.swarmdns.authority.guard.GuardWarnings;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemMessages;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.DeletedZone;
@@ -44,20 +45,23 @@ public record ZoneListHandler(AdminContext context, GroupHandlerRegistry groupHa
   /// The maximum number of deleted zones in one reply.
   private static final int DELETED_ZONES_MAX = 10_000;
 
-  public ZoneInfo get(ZoneRequest request) {
+  public ZoneInfo get(ZoneRequest request, Function<ZoneId, List<Problem>> refusedNotifies) {
     var zone = Arguments.zone(request.getOrigin());
     var info =
         ZoneInfoHandler.pending(context, zone)
             .orElseGet(() -> groupHandlers.current().zones().get(zone));
-    return request.getWarnings() ? info.toBuilder().addAllWarnings(warnings(zone)).build() : info;
+    return request.getWarnings()
+        ? info.toBuilder().addAllWarnings(warnings(zone, refusedNotifies.apply(zone))).build()
+        : info;
   }
 
-  private List<StatusWarning> warnings(ZoneId zone) {
+  private List<StatusWarning> warnings(ZoneId zone, List<Problem> ofNotifies) {
     var ofGuards =
         new GuardWarnings(context.clusterSettings(), context.clock().millis())
             .all()
             .filter(each -> each.zone().equals(Optional.of(zone)));
-    return Stream.concat(new ViewWarnings(context).about(zone).stream(), ofGuards)
+    return Stream.of(new ViewWarnings(context).about(zone).stream(), ofGuards, ofNotifies.stream())
+        .flatMap(Function.identity())
         .map(ProblemMessages::toWarning)
         .toList();
   }

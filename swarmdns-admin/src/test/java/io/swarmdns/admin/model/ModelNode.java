@@ -173,6 +173,7 @@ final class ModelNode implements HealthView, AutoCloseable {
         transfers,
         responder::answer,
         (_, _) -> false,
+        (_, _) -> {},
         updates,
         new UpdateForwardHandler(context::clusterSettings, updates, client, metrics),
         metrics,

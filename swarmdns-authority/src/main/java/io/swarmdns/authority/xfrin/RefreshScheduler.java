@@ -12,6 +12,7 @@ import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.jobs.JobScheduler.Job;
 import io.swarmdns.authority.jobs.JobScheduler.KeyedJob;
 import io.swarmdns.authority.placement.PeerIds;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.Grant.Verb;
 import io.swarmdns.proto.PrimaryContact;
@@ -54,6 +55,8 @@ public final class RefreshScheduler implements GroupEvents.Listener {
   private final Job poll;
   private final KeyedJob<ZoneId> refreshes;
   private final Job flush;
+  private final Job refusalReports;
+  private final RefusedNotifies refusals;
   private final SecondaryZones zones;
   private final PrimaryContactTracker contacts;
 
@@ -110,6 +113,8 @@ public final class RefreshScheduler implements GroupEvents.Listener {
     refreshes =
         scheduler.addKeyedJob("refresh", SoaQueryLimiter.CONCURRENT_MAX, POLL_INTERVAL, this::run);
     flush = scheduler.addJob("refresh results", POLL_INTERVAL, contacts::flush);
+    refusals = new RefusedNotifies(clock);
+    refusalReports = scheduler.addJob("refused NOTIFY reports", POLL_INTERVAL, this::sendRefusals);
   }
 
   /// Returns a comparer that reaches other servers over the same routes as a refresh.
@@ -197,6 +202,30 @@ public final class RefreshScheduler implements GroupEvents.Listener {
     return !accepted.isEmpty();
   }
 
+  /// Records that this node has refused a NOTIFY for a secondary zone.
+  public void onRefused(ZoneId zone, Requester sender) {
+    refusals.addLocal(new RefusedNotifies.Refusal(zone, sender));
+  }
+
+  void onRefusedElsewhere(RefusedNotifies.Refusal refusal) {
+    refusals.add(refusal);
+  }
+
+  /// Returns the warnings about the refused NOTIFY messages for a zone, from all nodes.
+  public List<Problem> refusedNotifies(ZoneId zone) {
+    return refusals.warnings(context.cluster(), zone);
+  }
+
+  private Duration sendRefusals() {
+    var unsent = refusals.takeUnsent();
+    for (var node : context.cluster().nodes().keySet()) {
+      if (!node.equals(context.node())) {
+        nodes.apply(node).ifPresent(channel -> NotifyForwarder.sendRefusals(channel, unsent));
+      }
+    }
+    return JobScheduler.NEVER;
+  }
+
   /// Returns the IDs that a zone's origin has in the default view and in all other views.
   static Stream<ZoneId> inAllViews(Settings settings, ZoneId zone) {
     var views = settings.all(Kind.VIEW).stream().map(view -> view.getKey().getName());
@@ -248,6 +277,9 @@ public final class RefreshScheduler implements GroupEvents.Listener {
     refreshes.reportHeldBack(limiter.waitingCount());
     if (!contacts.isEmpty()) {
       flush.scheduleIfIdle(Duration.ZERO);
+    }
+    if (refusals.hasUnsent()) {
+      refusalReports.scheduleIfIdle(Duration.ZERO);
     }
     return POLL_INTERVAL;
   }

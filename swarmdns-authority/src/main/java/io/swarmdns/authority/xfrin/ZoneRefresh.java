@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One refresh of one secondary zone. Queries the zone's primary servers in order and, if a server
-/// has a newer serial, transfers and commits that version. Blocks.
+/// One refresh of one secondary zone. Queries all primary servers of the zone in order and, if a
+/// server has a newer serial, transfers and commits that version. Blocks.
 ///
 /// @param forced whether to accept the primary server's version even if its serial is not newer
 /// @param inlineSigned present if the zone has serials of its own in this cluster
@@ -60,6 +60,11 @@ record ZoneRefresh(
         String warning,
         OptionalLong expireSeconds)
         implements Outcome {
+      Current withWarningOf(Current earlier) {
+        var both = warning.contains(earlier.warning) ? warning : joined(earlier.warning, warning);
+        return new Current(primary, serial, result, both, expireSeconds);
+      }
+
       Current withDefaultExpire(OptionalLong seconds) {
         return expireSeconds.isPresent()
             ? this
@@ -119,25 +124,37 @@ record ZoneRefresh(
     }
     var primaries = configured.get();
     var first = tryPrimaries(primaries);
-    if (first instanceof Outcome.Current current && current.result() == RefreshResult.UP_TO_DATE) {
-      var ahead = newerPrimaries(current, primaries);
-      if (!ahead.isEmpty() && tryPrimaries(ahead) instanceof Outcome.Current newer) {
-        return newer;
-      }
-    }
-    return first;
+    return first instanceof Outcome.Current current ? checkRemaining(current, primaries) : first;
   }
 
-  /// Returns the primary servers that have a newer serial than the first server that responded,
-  /// among those listed after that server. The check is needed because the first server might
-  /// itself be out of date.
-  private List<TargetServer> newerPrimaries(Outcome.Current current, List<TargetServer> primaries) {
-    return primaries.stream()
-        .dropWhile(primary -> !primary.address().equals(current.primary().address()))
-        .skip(1)
-        .filter(primary -> !shared.reachability().isSkipped(primary.address()))
-        .filter(primary -> isAhead(primary, current.serial()))
-        .toList();
+  /// Transfers any newer version from the primary servers that are listed after the first server
+  /// that responded. That server might itself be out of date, even if it has just supplied a new
+  /// version, and the NOTIFY may have come from another server (RFC 1996 §3.11).
+  private Outcome.Current checkRemaining(Outcome.Current first, List<TargetServer> primaries)
+      throws InterruptedException {
+    var remaining =
+        primaries.stream()
+            .dropWhile(primary -> !primary.address().equals(first.primary().address()))
+            .skip(1)
+            .filter(primary -> !shared.reachability().isSkipped(primary.address()))
+            .toList();
+    var current = first;
+    for (var primary : remaining) {
+      if (isAhead(primary, current.serial())
+          && after(current).tryPrimaries(List.of(primary)) instanceof Outcome.Current newer
+          && newer.result() != RefreshResult.UP_TO_DATE) {
+        current = newer.withWarningOf(current);
+      }
+    }
+    return current;
+  }
+
+  /// Returns a refresh that starts from the version that this refresh has committed or confirmed.
+  private ZoneRefresh after(Outcome.Current current) {
+    var serial = OptionalInt.of(current.serial());
+    var signed = inlineSigned.map(old -> new InlineSignedZone(serial, old.group(), old.locks()));
+    return new ZoneRefresh(
+        shared, zone, source, /* forced= */ false, submitter, signed, onReceived);
   }
 
   private boolean isAhead(TargetServer primary, int knownSerial) {

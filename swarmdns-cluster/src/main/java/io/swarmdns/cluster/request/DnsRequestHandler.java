@@ -6,6 +6,7 @@ import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.tsig.TsigSession;
 import io.swarmdns.authority.tsig.TsigSession.Received;
 import io.swarmdns.authority.tsig.TsigSharedKey;
+import io.swarmdns.authority.xfrin.RefusedNotifies;
 import io.swarmdns.authority.xfrout.XfrRequest;
 import io.swarmdns.authority.xfrout.XfrResponder;
 import io.swarmdns.authority.xfrout.XfrSink;
@@ -27,6 +28,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -42,6 +44,7 @@ import org.slf4j.LoggerFactory;
 /// @param transferListener receives the source of each permitted transfer request
 /// @param queries answers ordinary queries after the TSIG record has been removed
 /// @param notifies receives NOTIFY messages from primary servers
+/// @param refusedNotifies receives the sender of each refused NOTIFY for a secondary zone
 /// @param forwards forwards UPDATE messages for secondary zones to the primary server
 public record DnsRequestHandler(
     ServedZones zones,
@@ -51,12 +54,14 @@ public record DnsRequestHandler(
     XfrResponder transfers,
     QueryResponder queries,
     NotifyListener notifies,
+    BiConsumer<ZoneId, Requester> refusedNotifies,
     UpdateHandler updates,
     UpdateForwardHandler forwards,
     RequestMetrics metrics,
     InstantSource clock) {
   private static final Logger LOG = LoggerFactory.getLogger(DnsRequestHandler.class);
   private static final RateLimitedLogger REFUSAL_LOG = new RateLimitedLogger(LOG);
+  private static final RateLimitedLogger NOTIFY_LOG = new RateLimitedLogger(LOG);
   private static final RateLimitedLogger TSIG_ERROR_LOG = new RateLimitedLogger(LOG);
   private static final RateLimitedLogger FORWARDING_LOG = new RateLimitedLogger(LOG);
 
@@ -284,6 +289,9 @@ public record DnsRequestHandler(
       case NOTIFY -> {
         var zone = requestedZone(request, client, requester);
         boolean isOurs = zone.reservation().isEmpty() && notifies.onNotify(zone.id(), requester);
+        if (!isOurs) {
+          reportRefusedNotify(zone, requester);
+        }
         sink.send(request.response(isOurs ? Rcode.NOERROR : Rcode.NOTAUTH));
         yield Outcome.ANSWERED;
       }
@@ -300,6 +308,24 @@ public record DnsRequestHandler(
       }
       case AXFR, IXFR -> handleTransfer(request, client, requester, sink);
     };
+  }
+
+  private void reportRefusedNotify(RequestedZone requested, Requester requester) {
+    metrics.countRefused();
+    var zone = requested.hidden().orElse(requested.id());
+    boolean isSecondary = settings.get().primarySource(zone).isPresent();
+    if (isSecondary) {
+      refusedNotifies.accept(zone, requester);
+    }
+    var reason =
+        isSecondary
+            ? RefusedNotifies.reason(zone, requester)
+            : "the sender's view has no secondary zone of this name";
+    NOTIFY_LOG.warn(
+        "NOTIFY for {} from {} refused: {}",
+        zone,
+        requester,
+        requested.reservation().orElse(reason));
   }
 
   /// @return the RCODE, or empty if the UPDATE will be repeated

@@ -113,6 +113,7 @@ final class AdminServiceFactory {
             vaults,
             context.leaders(),
             transfers.refresh()::comparer,
+            transfers.refresh()::refusedNotifies,
             others.dnskeyCheck());
     var service = new AdminService(admin, components);
     new CertificateJob(admin, service, CertificateJob.RESPONSE_TIMEOUT).start();

@@ -17,7 +17,6 @@ import io.swarmdns.cluster.node.ClusterNode;
 import io.swarmdns.cluster.request.DnsRequestHandler;
 import io.swarmdns.cluster.request.ForwardedRequestService;
 import io.swarmdns.cluster.request.TransferProxyService;
-import io.swarmdns.zone.name.ZoneId;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;
@@ -45,7 +44,7 @@ final class PeerServices {
             new AliasTargetService(served, settings, () -> jobs.map(Jobs::aliases)),
             new ForwardZoneService(served, settings),
             new TransferProxyService(settings, client),
-            new NotifyForwarder(this::requestRefresh),
+            new NotifyForwarder(() -> jobs.map(started -> started.transfers().refresh())),
             new VaultService(
                 vault,
                 () -> settings.get().backups().backupSigner(),
@@ -67,9 +66,5 @@ final class PeerServices {
     return jobs.flatMap(started -> started.transfers().requestHandler())
         .orElseThrow(
             () -> Status.UNAVAILABLE.withDescription("this node is starting").asRuntimeException());
-  }
-
-  private void requestRefresh(ZoneId zone) {
-    jobs.ifPresent(started -> started.transfers().refresh().requestRefresh(zone));
   }
 }

@@ -88,6 +88,7 @@ final class TransferServices {
         responder::answer,
         (zone, requester) ->
             refresh.onNotify(zone, requester) || autoPrimaries.onNotify(zone, requester),
+        refresh::onRefused,
         updates,
         new UpdateForwardHandler(
             cluster::settings, updates, others.client(), queries.requestCounts()),
