@@ -62,7 +62,10 @@ final class OverlayEdit {
   void resolve(ZoneChange edit) {
     switch (edit) {
       case ZoneChange.Authored(var _, var operations) -> operations.forEach(it -> apply(edit, it));
-      case ZoneChange.Dynamic(var _, var operations) -> operations.forEach(it -> apply(edit, it));
+      case ZoneChange.Dynamic(var _, var operations) -> {
+        operations.forEach(it -> apply(edit, it));
+        OrphanedDs.deletions(draft, operations).forEach(it -> apply(edit, it));
+      }
       case ZoneChange.Update(var _, var operations, var unsigning)
           when unsigning != Unsigning.NOT_OURS ->
           (isFromHistory(edit) ? ofOverrides(operations) : operations)

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
@@ -118,16 +117,19 @@ final class Proposer {
               EditChecks.edits(origin, edits),
               draft -> EditResolver.set(draft, edits),
               steps);
-      case ZoneChange.Update update ->
-          edit(zone, change, update.operations(), EditResolver::apply, steps);
-      case ZoneChange.Authored authored ->
-          edit(zone, change, authored.operations(), EditResolver::apply, steps);
+      case ZoneChange.Update update -> edit(zone, change, update.operations(), steps);
+      case ZoneChange.Authored authored -> edit(zone, change, authored.operations(), steps);
       case ZoneChange.AuthoredDynamic(var authored, _) ->
-          edit(zone, change, authored.operations(), EditResolver::apply, steps);
+          edit(zone, change, authored.operations(), steps);
       case ZoneChange.KeepingDynamic(var edit, _) ->
-          edit(zone, change, SteeringEdit.operationsOf(edit), EditResolver::apply, steps);
-      case ZoneChange.Dynamic dynamic ->
-          edit(zone, change, dynamic.operations(), IgnoredUpdates::applyUnlessIgnored, steps);
+          edit(zone, change, SteeringEdit.operationsOf(edit), steps);
+      case ZoneChange.Dynamic(var origin, var operations) ->
+          edit(
+              zone,
+              change,
+              EditChecks.operations(origin, operations),
+              draft -> applyUpdate(draft, operations),
+              steps);
       case ZoneChange.Sign sign -> base == null ? noSuchZone(zone) : sign(base, sign, steps);
       case ZoneChange.Privacy(var _, boolean isPrivate) ->
           base == null
@@ -199,14 +201,20 @@ final class Proposer {
   }
 
   private @Nullable Refusal edit(
-      ZoneId zone,
-      ZoneChange edit,
-      List<EditOperation> operations,
-      BiConsumer<ZoneDraft, EditOperation> apply,
-      List<ZoneStep> steps) {
+      ZoneId zone, ZoneChange edit, List<EditOperation> operations, List<ZoneStep> steps) {
+
     var malformed = EditChecks.operations(edit.origin(), operations);
     return edit(
-        zone, edit, malformed, draft -> operations.forEach(it -> apply.accept(draft, it)), steps);
+        zone,
+        edit,
+        malformed,
+        draft -> operations.forEach(it -> EditResolver.apply(draft, it)),
+        steps);
+  }
+
+  private static void applyUpdate(ZoneDraft draft, List<EditOperation> operations) {
+    operations.forEach(it -> IgnoredUpdates.applyUnlessIgnored(draft, it));
+    OrphanedDs.deletions(draft, operations).forEach(it -> EditResolver.apply(draft, it));
   }
 
   /// Computes, signs and validates an edit of one zone.

@@ -111,6 +111,33 @@ class UpdateTest {
     }
   }
 
+  @Test
+  void theDsRRsetIsRemovedWithTheLastNsRecordOfADelegation() {
+    var child = TestZones.name("child");
+    byte[] ds = {0, 1, 13, 99, 7};
+    var delegate = new AddRecords(child, RrType.NS, 300, List.of(SERVER, A.wire()));
+    var secure = new AddRecords(child, RrType.DS, 300, List.of(ds));
+    update(delegate, secure);
+    update(new DeleteRRset(child, RrType.NS), delegate);
+    update(new RemoveRecords(child, RrType.NS, List.of(SERVER)));
+    assertEquals(List.of(ds.length), lengths(child, RrType.DS));
+
+    update(new RemoveRecords(child, RrType.NS, List.of(A.wire())));
+    assertEquals(List.of(), lengths(child, RrType.DS));
+
+    update(delegate, secure);
+    update(new DeleteRRset(child, RrType.NS));
+    assertEquals(List.of(), lengths(child, RrType.DS));
+  }
+
+  @Test
+  void aDsRRsetThatHadNoDelegationIsKept() {
+    byte[] ds = {0, 1, 13, 99, 7};
+    update(new AddRecords(A, RrType.DS, 300, List.of(ds)));
+    update(new DeleteRRset(A, RrType.NS));
+    assertEquals(List.of(ds.length), lengths(A, RrType.DS));
+  }
+
   private void update(EditOperation... steps) {
     assertEquals(
         new Commit.Done(), store.commit(List.of(new ZoneChange.Dynamic(ORIGIN, List.of(steps)))));
