@@ -36,7 +36,7 @@ function folded(data) {
 
 /** Returns the program that maintains a record, as far as the record reveals it. */
 function managerOf({ owner, type, data, rrset }) {
-  if (type === "TXT" && owner.startsWith("_acme-challenge.")) return "an ACME client";
+  if (type === "TXT" && `.${owner}`.includes("._acme-challenge.")) return "an ACME client";
   if (type === "TXT" && data.includes("heritage=external-dns")) return "ExternalDNS";
   if (rrset.by_update) return "dynamic updates";
   return DNSSEC_TYPES.includes(type) && "a DNSSEC signer";

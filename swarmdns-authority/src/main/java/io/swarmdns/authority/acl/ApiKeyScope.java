@@ -3,6 +3,7 @@ package io.swarmdns.authority.acl;
 import io.swarmdns.proto.ApiKey;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import java.util.Optional;
@@ -16,11 +17,13 @@ public final class ApiKeyScope {
   private final boolean listsZones;
   private final ZoneSelection zones;
   private final RecordRange records;
+  private final boolean isForAcme;
 
   public ApiKeyScope(ApiKey key) {
     listsZones = key.getZonesCount() > 0;
     zones = ZoneSelection.parse(key.getZonesList(), key.getIncludePrivate());
     records = RecordRange.of(asGrant(key));
+    isForAcme = isLimitedToChallenges(key);
   }
 
   /// Returns an UPDATE grant with the same zones, names and types as the API key.
@@ -73,7 +76,18 @@ public final class ApiKeyScope {
   }
 
   /// Whether the API key may access an RRset. The caller must check the zone separately.
+  ///
+  /// A key for the DNS-01 challenge of a host also covers its dns-account-01 challenges, which
+  /// prove the same control. It never covers `_validation-persist`, because that record would
+  /// authorize an account even after the key is revoked.
   public boolean covers(DomainName owner, int type) {
+    return lists(owner, type)
+        || (isForAcme
+            && type == RrType.TXT
+            && ChallengeNames.asDns01(owner).filter(name -> lists(name, type)).isPresent());
+  }
+
+  private boolean lists(DomainName owner, int type) {
     return records.isAll()
         || records.coversAll(
             new AclRequest(

@@ -62,7 +62,7 @@ public final class PrivateChildren {
   /// @param nameServers the targets of the delegation
   public static boolean belongsInParent(
       ZoneId child, DomainName owner, int type, Collection<DomainName> nameServers) {
-    return owner.toString().startsWith("_acme-challenge.")
+    return ChallengeNames.asDns01(owner).isPresent()
         || switch (type) {
           case RrType.NS, RrType.DS -> owner.equals(child.origin());
           case RrType.A, RrType.AAAA -> nameServers.contains(owner);

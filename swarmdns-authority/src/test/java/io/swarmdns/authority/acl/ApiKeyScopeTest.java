@@ -1,6 +1,7 @@
 package io.swarmdns.authority.acl;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.google.protobuf.TextFormat;
 import io.swarmdns.proto.ApiKey;
@@ -79,5 +80,21 @@ class ApiKeyScopeTest {
           """)
   void aKeyIsLimitedToChallengesIfAllItsNamesAre(String key, boolean expected) throws Exception {
     assertEquals(expected, ApiKeyScope.isLimitedToChallenges(TextFormat.parse(key, ApiKey.class)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "_acme-challenge.a.test,                       true",
+    "_abcdefgh234567zz._acme-challenge.a.test,     true",
+    "_abcdefgh234567zz._acme-challenge.www.a.test, false",
+    "_abcdefgh._acme-challenge.a.test,             false",
+    "*._acme-challenge.a.test,                     false",
+    "_validation-persist.a.test,                   false",
+    "_validation-persist._acme-challenge.a.test,   false"
+  })
+  void anAcmeKeyCoversBothChallengesOfItsHost(String owner, boolean expected) throws Exception {
+    var scope = scope("names: '_acme-challenge.a.test.' types: 'TXT'");
+    assertEquals(expected, scope.covers(DomainName.parse(owner), RrType.TXT));
+    assertFalse(scope.covers(DomainName.parse(owner), RrType.CNAME));
   }
 }
