@@ -116,7 +116,7 @@ final class ZoneCopy implements ExportRewrite {
     all.add(
         Diagnostics.remark(
             "not-copied",
-            "not copied: DNSSEC keys and records (including DS), ZONEMD, history, timed changes, grants, primary and secondary servers, protection, locks and automatic PTR records"));
+            "not copied: DNSSEC keys and records (including DS), ZONEMD, history, timed changes, grants, primary and secondary servers, protection, locks, drains and automatic PTR records"));
     if (zone.isPrivate()) {
       all.add(Diagnostics.remark("private-copy", "the copy is private; see swarmctl grant query"));
     }

@@ -126,12 +126,13 @@ public final class ImportHandler {
                 header.hasFields()
                     ? new FieldsAsEdit(handlers, actor, job.header(), tracker).commit()
                     : Optional.<EditOutcome>empty();
+            var steering = new CopiedSteering(context, service, header, zone, tracker);
             var commented =
                 Context.current().withValue(SettingsWriter.COMMENT, header.getComment());
             var outcome =
                 asEdit.isPresent()
                     ? asEdit.get()
-                    : commented.call(() -> handlers.imports().run(job));
+                    : commented.call(() -> steering.commit(() -> handlers.imports().run(job)));
             if (asEdit.isEmpty()) {
               handlers.edits().warningsAfter(outcome, zone).forEach(tracker::addWarning);
             }
@@ -180,7 +181,8 @@ public final class ImportHandler {
             if (asEdit.isPresent()) {
               asEdit.get().send(responses);
             } else {
-              handlers.importPlans().plan(actor, header, zone, source, tracker, responses);
+              var planned = new CopiedSteering(context, service, header, zone, tracker).plan();
+              handlers.importPlans().plan(actor, planned, zone, source, tracker, responses);
             }
           }
 
