@@ -5,6 +5,7 @@ import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Terminal;
 import io.swarmdns.system.ChildJvm;
+import io.swarmdns.system.ShellCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -12,6 +13,7 @@ import java.io.Reader;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -92,8 +94,8 @@ final class SwarmctlPrepareCommand implements Callable<Integer> {
     int code = Main.run(new ProcessContext(terminal, environment, home, home, home), command);
     if (code != 0) {
       throw CommandFailure.failed(
-          "the training command swarmctl "
-              + String.join(" ", command)
+          "the training command "
+              + ShellCommand.of("swarmctl").withAll(List.of(command))
               + " failed with exit code "
               + code);
     }

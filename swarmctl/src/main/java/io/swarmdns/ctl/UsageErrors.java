@@ -2,6 +2,7 @@ package io.swarmdns.ctl;
 
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Printable;
+import io.swarmdns.system.ShellCommand;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -27,8 +28,8 @@ final class UsageErrors {
     var guesses = guesses(e, args);
     if (swapped.isPresent()) {
       err.println(
-          "swarmctl: the words are in the wrong order; use: swarmctl "
-              + Printable.of(swapped.get()));
+          "swarmctl: the words are in the wrong order; use: "
+              + Printable.of(swapped.get().toString()));
     } else if (!guesses.isEmpty()) {
       guesses.forEach(guess -> printSuggestion(root, guess, List.of(args)));
     } else {
@@ -98,7 +99,8 @@ final class UsageErrors {
     for (var word : equivalent.get().split(" ", -1)) {
       command = command.getSubcommands().getOrDefault(word, command);
     }
-    var name = "swarmctl " + equivalent.get();
+    var name =
+        ShellCommand.of("swarmctl").withAll(List.of(equivalent.get().split(" ", -1))).toString();
     // If only the noun was wrong, as in `tsig import`, keep the verb.
     var verb = args.stream().filter(command.getSubcommands()::containsKey).findFirst();
     if (verb.isPresent()) {
@@ -128,14 +130,14 @@ final class UsageErrors {
 
   /// Suggests the corrected command line if the user swapped the noun and the verb, as in `create
   /// zone`. Options before the two words are allowed.
-  private static Optional<String> suggestSwappedWords(CommandLine root, String... args) {
+  private static Optional<ShellCommand> suggestSwappedWords(CommandLine root, String... args) {
     var nouns = root.getSubcommands();
     for (int i = 0; i + 1 < args.length && !nouns.containsKey(args[i]); i++) {
       var noun = nouns.get(args[i + 1]);
       if (noun != null && noun.getSubcommands().containsKey(args[i])) {
         var words = new ArrayList<>(List.of(args));
         Collections.swap(words, i, i + 1);
-        return Optional.of(String.join(" ", words));
+        return Optional.of(ShellCommand.of("swarmctl").withAll(words));
       }
     }
     return Optional.empty();

@@ -156,7 +156,7 @@ class PrintedCommandsTest {
     return CommandSyntax.error(typed).map(Exception::getMessage);
   }
 
-  private static List<Path> sources(String extension) throws IOException {
+  static List<Path> sources(String extension) throws IOException {
     var sources = new ArrayList<Path>();
     try (var modules = Files.newDirectoryStream(ROOT, "{swarm*,quantumbackup}")) {
       for (var module : modules) {

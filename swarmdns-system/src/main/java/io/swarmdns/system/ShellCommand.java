@@ -11,6 +11,9 @@ import java.util.stream.Collectors;
 /// ```java
 /// ShellCommand.of("swarmctl zone show", zone, "--peer", "bind")
 /// ```
+///
+/// A message that contains the text of a command passes each value through [#word] instead.
+/// `CommandQuotingTest` checks this rule.
 public record ShellCommand(List<String> words) {
   private static final Pattern PLAIN_WORD = Pattern.compile("[\\w@%+=:,./-]+");
 
@@ -45,6 +48,12 @@ public record ShellCommand(List<String> words) {
     return command;
   }
 
+  /// Returns a value as one word of a command. Quotes the value only if it needs quotes.
+  public static String word(Object value) {
+    var text = value.toString();
+    return PLAIN_WORD.matcher(text).matches() ? text : quote(text);
+  }
+
   /// Quotes a word, even if it has no special characters.
   public static String quote(String word) {
     // No character is special inside single quotes, so a single quote needs double quotes.
@@ -54,8 +63,6 @@ public record ShellCommand(List<String> words) {
   /// Returns the line that a shell splits into the words. Quotes only the words that need it.
   @Override
   public String toString() {
-    return words.stream()
-        .map(word -> PLAIN_WORD.matcher(word).matches() ? word : quote(word))
-        .collect(Collectors.joining(" "));
+    return words.stream().map(ShellCommand::word).collect(Collectors.joining(" "));
   }
 }

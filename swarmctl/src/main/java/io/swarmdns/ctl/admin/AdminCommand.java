@@ -19,6 +19,7 @@ import io.swarmdns.proto.GetSocketsRequest;
 import io.swarmdns.proto.ListAdminsRequest;
 import io.swarmdns.proto.RevokeAdminRequest;
 import io.swarmdns.proto.Sockets;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.system.pki.Pkcs10Request;
 import java.io.IOException;
 import java.lang.reflect.AnnotatedElement;
@@ -243,7 +244,7 @@ public final class AdminCommand extends CommandGroup {
         throw CommandFailure.failed(
             "the node returned no certificate for the new key; revoke the"
                 + " unusable administrator with: swarmctl admin revoke "
-                + name);
+                + ShellCommand.word(name));
       }
       return certificates;
     }

@@ -24,6 +24,7 @@ import io.swarmdns.proto.ApplySettingsRequest;
 import io.swarmdns.proto.BatchItem;
 import io.swarmdns.proto.Committed;
 import io.swarmdns.proto.ImportHeader;
+import io.swarmdns.system.ShellCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -358,7 +359,7 @@ public final class ApplyCommand extends PreviewCommand {
             .err()
             .printf(
                 "to undo: swarmctl zone undo %s %d%n",
-                Printable.of(origin), Integer.toUnsignedLong(zone.getSerial()));
+                ShellCommand.word(Printable.of(origin)), Integer.toUnsignedLong(zone.getSerial()));
       }
     }
   }

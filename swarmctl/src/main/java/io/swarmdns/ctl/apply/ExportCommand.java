@@ -9,6 +9,7 @@ import io.swarmdns.ctl.zone.ZoneExporter;
 import io.swarmdns.ctl.zone.ZoneFileArguments;
 import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.ExportSettingsRequest;
+import io.swarmdns.system.ShellCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +56,7 @@ public final class ExportCommand extends SwarmCommand {
     if (!Files.isDirectory(directory) && reply.getPrimaryZonesList().contains(directory + ".")) {
       throw CommandFailure.usage(
           "to export the zone %s, run: swarmctl zone export %1$s; for a directory of this name, write ./%1$s"
-              .formatted(directory));
+              .formatted(ShellCommand.word(directory)));
     }
     new SettingsDirectory(directory, secrets).writeAll(reply);
     session.print(

@@ -23,6 +23,7 @@ import io.swarmdns.proto.SavedGroupInfo;
 import io.swarmdns.proto.Unsaved;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.Plural;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.system.TextFileDecoder;
 import io.swarmdns.system.TextFileDecoder.Comments;
 import java.io.IOException;
@@ -133,9 +134,9 @@ public final class BackupCommand extends CommandGroup {
       if (from == null) {
         session.print(
             "next: swarmctl backup recipients add "
-                + Path.of(name).getFileName()
+                + ShellCommand.word(Path.of(name).getFileName())
                 + " "
-                + name
+                + ShellCommand.word(name)
                 + ".pub");
       }
       return ExitCode.DONE;

@@ -18,6 +18,7 @@ import io.swarmdns.proto.CatalogTemplateSetting;
 import io.swarmdns.proto.FollowCatalogRequest;
 import io.swarmdns.proto.ListCatalogsRequest;
 import io.swarmdns.proto.OfferCatalogRequest;
+import io.swarmdns.system.ShellCommand;
 import java.lang.reflect.AnnotatedElement;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -169,7 +170,8 @@ public final class CatalogCommand extends CommandGroup {
           new ZoneRefreshWaiter(session)
               .await(session.cluster().call(admin -> admin.getPrimaries(catalog)));
       session.print(
-          "the member zones are being transferred; see swarmctl catalog show " + zone.id());
+          "the member zones are being transferred; see swarmctl catalog show "
+              + ShellCommand.word(zone.id()));
       return code;
     }
   }

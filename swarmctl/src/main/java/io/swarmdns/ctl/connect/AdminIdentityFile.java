@@ -2,6 +2,7 @@ package io.swarmdns.ctl.connect;
 
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.system.TextFileDecoder;
 import io.swarmdns.system.TextFileDecoder.Comments;
 import io.swarmdns.system.pki.PemBlocks;
@@ -91,7 +92,7 @@ public record AdminIdentityFile(
             "contains a private key but is accessible to other users; "
                 + (isMounted
                     ? "give it the mode 0440 (defaultMode for a Kubernetes Secret)"
-                    : "run: chmod 600 " + path));
+                    : "run: chmod 600 " + ShellCommand.word(path)));
       }
     }
   }

@@ -3,6 +3,7 @@ package io.swarmdns.ctl.dnssec;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.SigningKey.Stage;
 import io.swarmdns.proto.ZoneKeyPair;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.sign.KeyData;
 import io.swarmdns.zone.sign.SigningAlgorithm;
 import java.io.IOException;
@@ -69,13 +70,13 @@ record BindKeyExport(String zone, List<ZoneKeyPair> keys, Instant now) {
       warnings.add(
           "a KSK lacks the SEP flag while another key has it, so PowerDNS would not sign the DNSKEY"
               + " RRset with that KSK; before you move to PowerDNS, complete swarmctl dnssec roll "
-              + zone);
+              + ShellCommand.word(zone));
     }
     if (KeyData.hasTagCollision(keys.stream().map(BindKeyFiles::dnskeyRdata).toList())) {
       warnings.add(
           "two keys have the same key tag, so the file names of one have a suffix that BIND does not"
               + " recognize; before you move to BIND, complete swarmctl dnssec roll "
-              + zone);
+              + ShellCommand.word(zone));
     }
     return warnings;
   }

@@ -3,6 +3,7 @@ package io.swarmdns.ctl.dnssec;
 import com.google.protobuf.ByteString;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.ZoneOrigins;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.sign.KeyData;
 import io.swarmdns.zone.sign.SigningAlgorithm;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ final class DnskeyParser {
     if (found.isEmpty()) {
       throw CommandFailure.usage(
           "no DNSKEY record found; provide a K*.key file or the output of: dig "
-              + origin
+              + ShellCommand.word(origin)
               + " DNSKEY");
     }
     return found;

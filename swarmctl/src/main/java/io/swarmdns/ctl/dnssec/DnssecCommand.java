@@ -13,6 +13,7 @@ import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.proto.ZoneSigning;
 import io.swarmdns.system.Plural;
+import io.swarmdns.system.ShellCommand;
 import java.lang.reflect.AnnotatedElement;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -150,7 +151,7 @@ public final class DnssecCommand extends CommandGroup {
               + " unsigned answers in their caches; "
               + nextStep(signing)
               + "see swarmctl dnssec status "
-              + zone.id());
+              + ShellCommand.word(zone.id()));
     }
   }
 

@@ -11,6 +11,7 @@ import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.proto.SignatureRequest;
 import io.swarmdns.proto.SignatureText;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.system.TextFileDecoder;
 import io.swarmdns.system.TextFileDecoder.Comments;
 import io.swarmdns.zone.name.ZoneId;
@@ -92,7 +93,7 @@ final class OfflineKskCommands {
       session.show(COLUMNS, request);
       session.print(
           "next, on the machine that holds the KSK: swarmctl dnssec sign-request "
-              + file
+              + ShellCommand.word(file)
               + " RESPONSE");
       return ExitCode.DONE;
     }
@@ -178,7 +179,11 @@ final class OfflineKskCommands {
         out.println("new KSK:   " + path + " (keep a backup copy)");
       }
       Files.writeString(responseFile, response.write(zone.view()));
-      out.println("next: swarmctl dnssec import-response " + zone + " " + responseFile);
+      out.println(
+          "next: swarmctl dnssec import-response "
+              + ShellCommand.word(zone)
+              + " "
+              + ShellCommand.word(responseFile));
       return ExitCode.DONE.number();
     }
 

@@ -10,6 +10,7 @@ import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.proto.ZoneSerial;
 import io.swarmdns.system.Plural;
+import io.swarmdns.system.ShellCommand;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,7 +95,7 @@ public record EditDiffPrinter(CommandSession session) {
     if (shown.size() > LINES_MAX) {
       err.printf(
           "... and %s; to see all of them: swarmctl zone diff %s%n",
-          Plural.of(shown.size() - LINES_MAX, "more line"), origin);
+          Plural.of(shown.size() - LINES_MAX, "more line"), ShellCommand.word(origin));
     }
     if (!shown.isEmpty()) {
       showUndo(origin, summary);
@@ -105,7 +106,14 @@ public record EditDiffPrinter(CommandSession session) {
   private void showUndo(String origin, PlanSummary summary) {
     long serial = Integer.toUnsignedLong(summary.getToSerial());
     session.terminal().out().flush();
-    session.terminal().err().println("to undo: swarmctl zone undo " + origin + " " + serial);
+    session
+        .terminal()
+        .err()
+        .println(
+            "to undo: swarmctl zone undo "
+                + ShellCommand.word(origin)
+                + " "
+                + ShellCommand.word(serial));
   }
 
   private static boolean isSoa(String line) {

@@ -20,6 +20,7 @@ import io.swarmdns.proto.TimedChangeInfo;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneSerial;
 import io.swarmdns.system.Plural;
+import io.swarmdns.system.ShellCommand;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -217,7 +218,7 @@ public final class EditRunner implements EditSubmitter.Listener {
       // Omit this hint in a bulk deletion: only a limited number of deleted zones are retained, so
       // later deletions can make this zone unrecoverable.
       if (zone.getRecoverable() && bulkZone.isEmpty()) {
-        session.print("to restore it: swarmctl zone undelete " + name);
+        session.print("to restore it: swarmctl zone undelete " + ShellCommand.word(name));
       }
     }
     changedNothing = committed.getZonesCount() == 0;

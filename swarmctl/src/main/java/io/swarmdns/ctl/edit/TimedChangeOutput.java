@@ -9,6 +9,7 @@ import io.swarmdns.ctl.typed.SystemTimeZone;
 import io.swarmdns.proto.TimedChangeInfo;
 import io.swarmdns.proto.TimetableEntry;
 import io.swarmdns.proto.TimetableEntry.Event;
+import io.swarmdns.system.ShellCommand;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -99,11 +100,15 @@ public record TimedChangeOutput(TimedChangeInfo change) {
       printRecords(session);
     }
     printTimetable(session);
-    var arguments = Printable.of(change.getOrigin() + " " + change.getId());
     if (change.getStarted()) {
-      session.print("to keep it: swarmctl change confirm " + arguments);
+      session.print("to keep it: " + command("confirm"));
     }
-    session.print("to cancel it: swarmctl change cancel " + arguments);
+    session.print("to cancel it: " + command("cancel"));
+  }
+
+  private String command(String action) {
+    return Printable.of(
+        ShellCommand.of("swarmctl change", action, change.getOrigin(), change.getId()).toString());
   }
 
   private void printRecords(CommandSession session) {

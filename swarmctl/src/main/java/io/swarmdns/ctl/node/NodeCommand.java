@@ -10,6 +10,7 @@ import io.swarmdns.proto.Done;
 import io.swarmdns.proto.NodeRequest;
 import io.swarmdns.proto.SetVotersRequest;
 import io.swarmdns.proto.StatusRequest;
+import io.swarmdns.system.ShellCommand;
 import java.lang.reflect.AnnotatedElement;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -78,7 +79,7 @@ public final class NodeCommand extends CommandGroup {
       throws InterruptedException {
     var request = NodeRequest.newBuilder().setNode(node).build();
     session.cluster().call(admin -> admin.undrainNode(request));
-    session.done(node + " is in service again; see swarmctl node show " + node);
+    session.done(node + " is in service again; see swarmctl node show " + ShellCommand.word(node));
   }
 
   @Command(
@@ -140,7 +141,7 @@ public final class NodeCommand extends CommandGroup {
               + " is draining"
               + (done.hasNeeded()
                   ? " and can be stopped now"
-                  : "; see swarmctl node show " + node));
+                  : "; see swarmctl node show " + ShellCommand.word(node)));
       return ExitCode.DONE;
     }
 

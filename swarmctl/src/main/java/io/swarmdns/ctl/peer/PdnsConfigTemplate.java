@@ -1,6 +1,7 @@
 package io.swarmdns.ctl.peer;
 
 import io.swarmdns.ctl.peer.PeerParameters.PeerRole;
+import io.swarmdns.system.ShellCommand;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,7 +34,7 @@ final class PdnsConfigTemplate implements PeerConfigTemplate {
     var text =
         Stream.concat(commands, Stream.of(access(params)))
             .filter(command -> !command.isEmpty())
-            .map(command -> "pdnsutil " + command.formatted(params.zone()))
+            .map(command -> "pdnsutil " + command.formatted(ShellCommand.word(params.zone())))
             .collect(
                 Collectors.joining("\n", "", params.role() == PeerRole.CONSUMER ? UNSIGNED : ""));
     return params.isRestricted()
@@ -63,7 +64,9 @@ final class PdnsConfigTemplate implements PeerConfigTemplate {
     boolean isFromHere = params.role().transfersFromCluster();
     if (params.key().isPresent()) {
       var role = isFromHere ? " secondary" : " primary";
-      return "activate-tsig-key %s " + params.key().get() + role;
+      return "activate-tsig-key %s "
+          + ShellCommand.word(params.key().get()).replace("%", "%%")
+          + role;
     }
     return isFromHere ? "" : "set-meta %s ALLOW-AXFR-FROM " + params.nodes(NodeDnsAddress::ip, " ");
   }

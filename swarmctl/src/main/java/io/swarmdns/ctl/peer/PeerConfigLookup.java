@@ -14,6 +14,7 @@ import io.swarmdns.proto.SecondaryStatus;
 import io.swarmdns.proto.StatusRequest;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZoneRequest;
+import io.swarmdns.system.ShellCommand;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -67,20 +68,23 @@ record PeerConfigLookup(CommandSession session, String origin, Optional<String> 
     var info = session.cluster().call(admin -> admin.getZone(zone())); // fails for an unknown zone
     var role = catalog().isPresent() ? PeerRole.CONSUMER : PeerRole.SECONDARY;
     var key = new TransferGrantLookup(session, origin, info.getPrivate(), role, requestedKey).key();
+    var keys = key.stream().map(PeerConfigLookup::plain).toList();
     if (!hasNotifyTarget(key.orElse(""), info)) {
       session.warn(
           "no matching secondary server receives NOTIFY when this zone"
-              + " changes; add this server with: swarmctl secondary add ADDRESS"
-              + key.map(name -> " --key " + plain(name)).orElse("")
-              + (info.getPrivate() || !view().isEmpty() ? " --append --zone " + origin : ""));
+              + " changes; add this server with: "
+              + ShellCommand.of("swarmctl secondary add ADDRESS").withOption("--key", keys)
+              + (info.getPrivate() || !view().isEmpty()
+                  ? " --append --zone " + ShellCommand.word(origin)
+                  : ""));
     }
     if (!view().isEmpty()) {
       session.warn(
           "the server's address or TSIG key must select view "
               + view()
-              + "; check it with: swarmctl may ADDRESS transfer "
-              + ZoneOrigins.origin(origin)
-              + key.map(name -> " --key " + plain(name)).orElse(""));
+              + "; check it with: "
+              + ShellCommand.of("swarmctl may ADDRESS transfer", ZoneOrigins.origin(origin))
+                  .withOption("--key", keys));
     }
     return parameters(role, key);
   }

@@ -4,6 +4,7 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.KeyRequest;
+import io.swarmdns.system.ShellCommand;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -59,7 +60,7 @@ public record PeerConfigPrinter(
       e.rethrowUnless(ExitCode.REFUSED);
       return ("# Add the TSIG key here. An owner can print it"
               + " with: swarmctl key show %s --format %s")
-          .formatted(name, program);
+          .formatted(ShellCommand.word(name), ShellCommand.word(program));
     }
   }
 }

@@ -11,6 +11,7 @@ import io.swarmdns.proto.GrantInfo;
 import io.swarmdns.proto.ListGrantsRequest;
 import io.swarmdns.proto.RightDecision;
 import io.swarmdns.proto.RightRequest;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.Comparator;
 import java.util.List;
@@ -79,8 +80,10 @@ record TransferGrantLookup(
       session.warn(
           "the zone is private, so the server also needs a grant for its SOA queries:"
               + " swarmctl grant query "
-              + origin
-              + (requester.key().isEmpty() ? " --from ADDRESS" : " --key " + requester.key()));
+              + ShellCommand.word(origin)
+              + (requester.key().isEmpty()
+                  ? " --from ADDRESS"
+                  : " --key " + ShellCommand.word(requester.key())));
     }
   }
 
@@ -130,14 +133,17 @@ record TransferGrantLookup(
     var key = "transfer." + zone + (view.isEmpty() ? "" : "." + view);
     // a catalog's member zones need the grant too
     var zones = role == PeerRole.CONSUMER ? "--all-zones" : zone;
-    var inView = view.isEmpty() ? "" : " --view " + view;
+    var grant =
+        ShellCommand.of("swarmctl grant transfer", zones)
+            .withOption("--view", view.isEmpty() ? List.of() : List.of(view))
+            .with("--key", key);
     return new CommandFailure(
         ExitCode.FAILED,
         List.of(
             "no grant allows transfers of "
                 + origin
                 + " (see swarmctl grants). Run these commands first:",
-            "  swarmctl key create " + key,
-            "  swarmctl grant transfer " + zones + inView + " --key " + key));
+            "  swarmctl key create " + ShellCommand.word(key),
+            "  " + grant));
   }
 }

@@ -21,6 +21,7 @@ import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZonePrivacyRequest;
 import io.swarmdns.proto.ZoneSkeleton;
 import io.swarmdns.proto.ZoneText;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.input.NameInput;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -185,13 +186,15 @@ final class ZoneCreateCommand extends SwarmCommand {
             .call(admin -> admin.signZone(request))
             .getWarningsList()
             .forEach(session::warn);
-        session.print("DNSSEC is enabled; for the DS record, see: swarmctl dnssec status " + id);
+        session.print(
+            "DNSSEC is enabled; for the DS record, see: swarmctl dnssec status "
+                + ShellCommand.word(id));
       }
     } catch (CommandFailure e) {
       session.note(
           "the zone was created, but its setup is incomplete; run:"
-              + (protect ? " swarmctl zone set " + id + " --protect;" : "")
-              + (sign ? " swarmctl zone sign " + id : ""));
+              + (protect ? " swarmctl zone set " + ShellCommand.word(id) + " --protect;" : "")
+              + (sign ? " swarmctl zone sign " + ShellCommand.word(id) : ""));
       throw e;
     }
   }

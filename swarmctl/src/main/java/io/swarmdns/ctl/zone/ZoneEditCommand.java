@@ -14,6 +14,7 @@ import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.Refused;
+import io.swarmdns.system.ShellCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -219,7 +220,7 @@ final class ZoneEditCommand extends SwarmCommand {
         .err()
         .println(
             "swarmctl: %s was changed while you were editing it; see swarmctl zone diff %s"
-                .formatted(zone.id(), zone.id()));
+                .formatted(zone.id(), ShellCommand.word(zone.id())));
   }
 
   /// Runs the user's text editor: `$VISUAL`, or else `$EDITOR`, or else vi. As in other programs,

@@ -23,6 +23,7 @@ import io.swarmdns.proto.HistoryReply;
 import io.swarmdns.proto.HistoryRequest;
 import io.swarmdns.proto.Precondition;
 import io.swarmdns.proto.ZoneEdit;
+import io.swarmdns.system.ShellCommand;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -289,7 +290,7 @@ final class ZoneHistoryCommands {
         if (serial == null) {
           throw CommandFailure.refused(
               "the node runs an older version that cannot select the last change; give a serial from: swarmctl zone history "
-                  + zone.id());
+                  + ShellCommand.word(zone.id()));
         }
         // Older nodes cannot preview edits, so show the diff from the current version to the target
         // version instead. That diff equals the preview, except for the serial.

@@ -7,6 +7,7 @@ import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.proto.PrimaryStatus;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.system.Plural;
+import io.swarmdns.system.ShellCommand;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -42,7 +43,7 @@ public record ZoneRefreshWaiter(CommandSession session) {
                   + " has not finished after "
                   + timeout.toSeconds()
                   + " s; it continues in the background",
-              "to check its status: swarmctl zone show " + origin));
+              "to check its status: swarmctl zone show " + ShellCommand.word(origin)));
     }
 
     return now;
@@ -81,7 +82,7 @@ public record ZoneRefreshWaiter(CommandSession session) {
                       ? " remains at serial " + Integer.toUnsignedLong(now.getSerial())
                       : " has not been transferred yet")
                   + "; the cluster keeps retrying; to stop it, run: swarmctl zone release "
-                  + now.getOrigin()));
+                  + ShellCommand.word(now.getOrigin())));
     }
     session.warn(contact.getWarning());
     session.done(

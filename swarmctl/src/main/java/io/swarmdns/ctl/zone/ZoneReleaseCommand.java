@@ -11,6 +11,7 @@ import io.swarmdns.proto.CompareZoneRequest;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZoneRequest;
+import io.swarmdns.system.ShellCommand;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -137,7 +138,7 @@ final class ZoneReleaseCommand extends SwarmCommand {
       lines.add(
           "if the zone changed there without a new serial, increase the serial or run: swarmctl"
               + " zone transfer "
-              + origin);
+              + ShellCommand.word(origin));
       new PowerDnsRecords(session, origin).comparisonAdvice().ifPresent(lines::add);
       throw new CommandFailure(ExitCode.REFUSED, lines);
     }

@@ -8,6 +8,7 @@ import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.proto.ZonePrivacyRequest;
+import io.swarmdns.system.ShellCommand;
 import java.util.Collections;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -83,7 +84,8 @@ final class ZoneSetCommand extends SwarmCommand {
             + (reply.getChanged() ? " is now " : " is already ")
             + (isPrivate ? "private" : "public"));
     if (isPrivate) {
-      session.print("to allow queries: swarmctl grant query " + id + " --from NETWORK");
+      session.print(
+          "to allow queries: swarmctl grant query " + ShellCommand.word(id) + " --from NETWORK");
     }
     if (reply.getSecondariesCount() > 0) {
       session.warn(

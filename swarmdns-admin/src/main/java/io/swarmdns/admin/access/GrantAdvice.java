@@ -10,6 +10,7 @@ import io.swarmdns.proto.Grant.Verb;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.TextProblem;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.Comparator;
@@ -110,7 +111,7 @@ public record GrantAdvice(ZoneLocator locator, Settings settings, Set<ZoneId> pl
     if (!zone.origin().equals(DomainName.ROOT)) {
       return ("this %s has no effect on %s yet, because the zone is not private;"
               + " make it private with: swarmctl zone set %2$s --private")
-          .formatted(GrantHandler.noun(grant), zone);
+          .formatted(GrantHandler.noun(grant), ShellCommand.word(zone));
     }
     return grant.getIncludePrivate() || grant.getException()
         ? "this "
@@ -130,7 +131,7 @@ public record GrantAdvice(ZoneLocator locator, Settings settings, Set<ZoneId> pl
             "; to allow updates of this name, grant them for zone "
                 + zone
                 + " with --below "
-                + granted.origin())
+                + ShellCommand.word(granted.origin()))
         .orElse("");
   }
 

@@ -25,6 +25,7 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.proto.TextPiece;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.OverlayBuilder;
 import io.swarmdns.zone.store.RRsetChange;
@@ -182,7 +183,7 @@ public final class BackupRestoreHandler {
     if (!as.isInDefaultView() && context.clusterSettings().get(Kind.VIEW, as.view()).isEmpty()) {
       throw Arguments.failedPrecondition(
           "cannot restore %s, because its view does not exist; first run: swarmctl view create %s --from NETWORK"
-              .formatted(as, as.view()));
+              .formatted(as, ShellCommand.word(as.view())));
     }
     var keys = new HashMap<ByteString, ByteString>();
     request.getKeysList().forEach(key -> keys.put(key.getEpoch(), key.getKey()));

@@ -25,6 +25,7 @@ import io.swarmdns.proto.RRsetKey;
 import io.swarmdns.proto.ZoneFinding;
 import io.swarmdns.proto.ZoneFinding.Severity;
 import io.swarmdns.proto.ZoneFindings;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.steer.HealthCheck.Reach;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -57,7 +58,8 @@ public record ZoneCheckHandler(AdminContext context, GroupHandlerRegistry groups
       if (zone == null) {
         findings
             .about("no-data", id.origin(), 0)
-            .error("the zone has no records yet", "see swarmctl zone show " + id);
+            .error(
+                "the zone has no records yet", "see swarmctl zone show " + ShellCommand.word(id));
       } else {
         var outside =
             request.getExternal() ? outside(actor, id, findings) : Optional.<OutsideQueries>empty();

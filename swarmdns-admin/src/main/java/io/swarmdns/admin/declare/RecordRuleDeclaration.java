@@ -12,6 +12,7 @@ import io.swarmdns.proto.IgnoredRecords;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.ZoneProtection;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import java.util.stream.Stream;
@@ -55,7 +56,7 @@ final class RecordRuleDeclaration {
     if (draft.context.state().isFromFile(id)) {
       throw Arguments.invalid(
           "zone %s: the zone is served directly from a file on the node; first run swarmctl zone release %1$s"
-              .formatted(id));
+              .formatted(ShellCommand.word(id)));
     }
     // A zone keeps its locks when it becomes a secondary zone, so an export can have them.
     if (next.getLocksCount() > old.getLocksCount()

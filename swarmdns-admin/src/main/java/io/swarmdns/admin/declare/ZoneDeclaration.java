@@ -29,6 +29,7 @@ import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZoneMetadata;
 import io.swarmdns.proto.ZonePrivacyRequest;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.SerialArithmetic;
 import java.util.List;
@@ -163,13 +164,13 @@ final class ZoneDeclaration {
         Draft.changesRecords(file)
             && (info.getPrimariesCount() > 0 || !info.getFollowsNode().isEmpty()),
         "the zone follows a primary server or a file on a node; first run swarmctl zone release "
-            + id);
+            + ShellCommand.word(id));
     rejectIf(
         (wanted.getPrivate() || wanted.getSigned() || wanted.hasPtr())
             && !present.getPrivate()
             && draft.context.state().isFromFile(id),
         "the zone is served directly from a file on the node; first run swarmctl zone release "
-            + id);
+            + ShellCommand.word(id));
     rejectIf(
         isOverlay
             && wanted.hasPrivate()
@@ -240,7 +241,7 @@ final class ZoneDeclaration {
     rejectIf(
         !present.hasPrimaries(),
         "transfers would replace the records of a primary zone or a catalog member; remove primaries, or first run swarmctl zone follow "
-            + id
+            + ShellCommand.word(id)
             + " --from ADDRESS");
     var old = draft.before.get(Kind.PRIMARY_SOURCE, id.toString()).orElseThrow();
     long asked = old.getPrimarySource().getAsked() + 1;

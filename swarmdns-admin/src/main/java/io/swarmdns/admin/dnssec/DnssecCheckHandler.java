@@ -10,6 +10,7 @@ import io.swarmdns.proto.CheckSigningRequest;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningCheck;
 import io.swarmdns.proto.SigningCheck.ChainOfTrust;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.Delegations;
@@ -85,7 +86,7 @@ public record DnssecCheckHandler(AdminContext context, DnssecHandler signing) {
     if (lookup.answers().isEmpty()) {
       reply.addWarnings(
           "the DS records were not checked; pass the output of dig +short DS %s with --ds, or name the parent's servers with swarmctl dnssec policy --parent"
-              .formatted(zone.origin()));
+              .formatted(ShellCommand.word(zone.origin())));
     }
     return lookup.answers().stream().map(RRsetClient.Result::records).toList();
   }

@@ -32,6 +32,7 @@ import io.swarmdns.proto.SigningPolicySetting;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.proto.ZoneSigning;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -126,7 +127,7 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
               before.getEnding()
                   ? "no rollover was started, because the zone is being unsigned"
                   : "no rollover was started, because a new key is still being introduced; see swarmctl dnssec keys "
-                      + id));
+                      + ShellCommand.word(id)));
     }
     return which == KeyRole.ALL || cluster.signingPolicy(before).getTwoKeys()
         ? Optional.empty()
@@ -153,7 +154,7 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
       throw Arguments.failedPrecondition(
           "it is too early for a DS record in the parent zone, because resolvers may"
               + " still have cached unsigned answers; see swarmctl dnssec status "
-              + zone);
+              + ShellCommand.word(zone));
     }
     var warnings = requireConfirmable(zone);
     return showIfSigned(zone, zones.confirmDs(actor.author(), zone)).toBuilder()
@@ -174,7 +175,7 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
       if (reason.isPresent()) {
         throw Arguments.failedPrecondition(
             "cannot confirm the DS records: %s; compare them with swarmctl dnssec ds %s"
-                .formatted(reason.get(), zone));
+                .formatted(reason.get(), ShellCommand.word(zone)));
       }
     }
     return lookup.warnings();
@@ -234,7 +235,10 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
       return ZoneNotFound.failure(context.locator(), zone);
     }
     return Arguments.notFound(
-        "the cluster does not sign " + zone + "; enable signing with: swarmctl zone sign " + zone);
+        "the cluster does not sign "
+            + zone
+            + "; enable signing with: swarmctl zone sign "
+            + ShellCommand.word(zone));
   }
 
   /// Returns the status of all zones that the cluster signs, omitting details that would require

@@ -4,6 +4,7 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.dnssec.ImportedKeys;
 import io.swarmdns.proto.SignZoneRequest;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.RRsetData;
@@ -38,7 +39,7 @@ record ImportedKeyDsCheck(AdminContext context) {
       warnings.add(
           "the imported keys were not checked against the parent zone's DS"
               + " records; compare their key tags with the output of dig DS "
-              + zone.origin());
+              + ShellCommand.word(zone.origin()));
     }
     lookup
         .failures()

@@ -16,6 +16,7 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.ZoneSigning;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
@@ -138,14 +139,14 @@ public record SignZoneHandler(AdminContext context, DnssecHandler signing) {
                     "the cluster has no unused keys of a deleted zone named "
                         + id
                         + "; see swarmctl dnssec status "
-                        + id
+                        + ShellCommand.word(id)
                         + ", or omit --reuse-keys to generate keys"));
     if (keys.areAssigned()) {
       throw Arguments.failedPrecondition(
           "the cluster already signs "
               + id
               + " with other keys; first run swarmctl zone unsign "
-              + id);
+              + ShellCommand.word(id));
     }
     try (var zone = signing.requireLease(id)) {
       if (!publishesKsk(retained.getSignedZone(), zone.get())) {
@@ -208,7 +209,7 @@ public record SignZoneHandler(AdminContext context, DnssecHandler signing) {
         throw Arguments.failedPrecondition(
             "the zone is already signed, but the cluster does not have its"
                 + " private keys; import them with swarmctl dnssec import "
-                + id
+                + ShellCommand.word(id)
                 + " KEY-FILES, or remove the DS records from the parent zone"
                 + " and then import the zone file without signatures");
       }
@@ -253,7 +254,7 @@ public record SignZoneHandler(AdminContext context, DnssecHandler signing) {
       throw Arguments.failedPrecondition(
           "cannot sign the zone while it is served directly from a"
               + " zone file; first run swarmctl zone release "
-              + zone);
+              + ShellCommand.word(zone));
     }
   }
 }

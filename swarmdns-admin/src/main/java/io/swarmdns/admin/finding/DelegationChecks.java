@@ -5,6 +5,7 @@ import io.swarmdns.authority.guard.RecordTarget;
 import io.swarmdns.authority.state.ZoneTargetLookup;
 import io.swarmdns.proto.NameLookupReply.Kind;
 import io.swarmdns.proto.ZoneFinding.Severity;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.check.Finding;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
@@ -91,7 +92,7 @@ final class DelegationChecks {
             isDelegatedElsewhere(owner) ? Severity.WARNING : Severity.ERROR,
             "no DS record matches a key of the zone %s, so validating resolvers reject that zone"
                 .formatted(owner),
-            "see swarmctl dnssec ds " + owner);
+            "see swarmctl dnssec ds " + ShellCommand.word(owner));
   }
 
   /// During a move, the cluster can have a copy of a child zone that resolvers do not query yet.

@@ -9,6 +9,7 @@ import io.swarmdns.authority.state.PlannedZone.Side;
 import io.swarmdns.authority.state.PlannedZones;
 import io.swarmdns.proto.ZoneFinding;
 import io.swarmdns.proto.ZoneFinding.Severity;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.RRsetChange;
@@ -100,7 +101,7 @@ public final class NewFindings {
     if (zone.kind() != PlannedZone.Kind.INHERITED) {
       affected.limits.add(
           "the change is too large to be checked for mistakes; run swarmctl zone check "
-              + zone.id());
+              + ShellCommand.word(zone.id()));
     }
   }
 

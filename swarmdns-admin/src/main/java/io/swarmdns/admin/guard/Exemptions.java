@@ -6,6 +6,7 @@ import io.swarmdns.proto.ProtectionChange;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.ZoneProtection;
+import io.swarmdns.system.ShellCommand;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -26,7 +27,7 @@ record Exemptions(Set<String> full, Set<String> controllers) {
       if (!tsig.remove(Arguments.origin(name).toString()) && !wasApiKey) {
         throw Arguments.notFound(
             "key %s is not exempt; see swarmctl zone show %s"
-                .formatted(Arguments.printable(name), before.zone()));
+                .formatted(Arguments.printable(name), ShellCommand.word(before.zone())));
       }
     }
     tsig.add(

@@ -16,6 +16,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.ZoneProtection;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.DerivedData;
 import io.swarmdns.zone.store.OverlayRules;
@@ -48,7 +49,7 @@ public record ProtectionHandler(AdminContext context) {
     if (context.state().isFromFile(zone)) {
       throw Arguments.failedPrecondition(
           "%s is served directly from a file, so its changes bypass the guards; run swarmctl zone release %1$s, and then change it with swarmctl apply"
-              .formatted(zone));
+              .formatted(ShellCommand.word(zone)));
     }
     var locks =
         request.getLockList().stream()
@@ -132,7 +133,7 @@ public record ProtectionHandler(AdminContext context) {
           new ProtectionValidator(before.settings(), before.zone()).selection(text)::includes)) {
         throw Arguments.notFound(
             "%s is not locked; see swarmctl zone show %s"
-                .formatted(Arguments.printable(text.strip()), before.zone()));
+                .formatted(Arguments.printable(text.strip()), ShellCommand.word(before.zone())));
       }
     }
     return Exemptions.change(before, request, next.clearLocks().addAllLocks(locks));
@@ -186,7 +187,10 @@ public record ProtectionHandler(AdminContext context) {
                 > 0
             || guards(request.getSuspendList()).stream().anyMatch(guard -> guard != Guard.LOCKED);
     if (needsProtection && !after.isEnabled()) {
-      warnings.add("this has no effect until you run: swarmctl zone set " + zone + " --protect");
+      warnings.add(
+          "this has no effect until you run: swarmctl zone set "
+              + ShellCommand.word(zone)
+              + " --protect");
     }
     if (request.getProtect() && after.settings().primarySource(zone).isPresent()) {
       warnings.add("only the guard mass-deletion applies to the transfers of a secondary zone");

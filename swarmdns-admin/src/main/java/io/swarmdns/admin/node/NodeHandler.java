@@ -17,6 +17,7 @@ import io.swarmdns.proto.Role;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.system.ShellCommand;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -70,11 +71,11 @@ public record NodeHandler(
                 .anyMatch(group -> group.getNodesList().contains(node));
     return (holdsOnlyCopy
             ? "Copy its groups to another primary node with swarmctl group spread "
-                + settings.placedGroups()
+                + ShellCommand.word(settings.placedGroups())
                 + " --copies 2"
             : "Start or undrain the other nodes, or add a primary node")
         + ", and repeat the command; or run swarmctl node undrain "
-        + node;
+        + ShellCommand.word(node);
   }
 
   public Done undrain(Actor actor, NodeRequest request) throws InterruptedException {
@@ -183,7 +184,7 @@ public record NodeHandler(
               + ", because "
               + why
               + ". Restart this node or other stopped nodes, then run swarmctl node drain "
-              + name
+              + ShellCommand.word(name)
               + ", which reports when the node can be stopped. If the node is permanently lost, "
               + (groups.isEmpty()
                   ? "see swarmdnsd recover --help"
@@ -194,7 +195,9 @@ public record NodeHandler(
   private static String removalAdvice(Settings now, String name, Optional<String> needed) {
     var node = now.nodes().get(name);
     if (node == null || !node.getDraining()) {
-      return "Drain the node (swarmctl node drain " + name + ") and stop it first, or use --force";
+      return "Drain the node (swarmctl node drain "
+          + ShellCommand.word(name)
+          + ") and stop it first, or use --force";
     }
     return needed
         .map(why -> "The node is draining, but must not be stopped yet: " + why)

@@ -13,6 +13,7 @@ import io.swarmdns.peer.identity.NodeName;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.input.InvalidInputException;
 import io.swarmdns.zone.input.NameInput;
 import io.swarmdns.zone.name.DomainName;
@@ -61,8 +62,13 @@ public final class Arguments {
   public static Setting existing(
       Settings now, SettingKey.Kind kind, String name, String noun, String command) {
     return now.get(kind, name)
-        .orElseThrow(
-            () -> notFound(noun + " " + printable(name) + " not found; see swarmctl " + command));
+        .orElseThrow(() ->
+            notFound(
+                noun
+                    + " "
+                    + printable(name)
+                    + " not found; see "
+                    + ShellCommand.of("swarmctl").withAll(List.of(command.split(" ", -1)))));
   }
 
   /// Returns the setting of an enrolled node, or fails with NOT_FOUND.

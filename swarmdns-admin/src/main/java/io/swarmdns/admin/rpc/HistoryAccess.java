@@ -13,6 +13,7 @@ import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.HexFormat;
 import java.util.List;
@@ -128,7 +129,7 @@ public record HistoryAccess(long createdMillis, ZoneScope scope) {
                       Refused.Kind.NO_SUCH_SERIAL,
                       zone,
                       problem,
-                      "see swarmctl zone history " + zone));
+                      "see swarmctl zone history " + ShellCommand.word(zone)));
         })
         .findFirst();
   }

@@ -5,6 +5,7 @@ import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.Nearest;
 import io.swarmdns.zone.name.ZoneId;
@@ -59,7 +60,7 @@ public final class ZoneNotFound {
     if (!zone.isInDefaultView() && zones.contains(ZoneId.of(zone.origin()))) {
       return Optional.of(
           "the view has no zone of its own; create one with: swarmctl zone create %s --overlay"
-              .formatted(zone));
+              .formatted(ShellCommand.word(zone)));
     }
     var typed = zone.origin().toString();
     var names =

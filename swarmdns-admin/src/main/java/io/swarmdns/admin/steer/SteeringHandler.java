@@ -27,6 +27,7 @@ import io.swarmdns.proto.SteeringName;
 import io.swarmdns.proto.SteeringPolicySpec;
 import io.swarmdns.proto.SteeringSetting;
 import io.swarmdns.proto.TargetStatus;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.steer.Pool;
 import io.swarmdns.zone.steer.Target;
 import java.util.ArrayList;
@@ -219,7 +220,7 @@ public record SteeringHandler(AdminContext context, SteeringUsesHandler uses) {
             .map(Setting::getKey)
             .filter(other -> SteeringSettings.name(other).equals(SteeringSettings.name(key)))
             .map(SteeringSettings::zone)
-            .map(zone -> zone.isEmpty() ? "omit --zone" : "add --zone " + zone)
+            .map(zone -> zone.isEmpty() ? "omit --zone" : "add --zone " + ShellCommand.word(zone))
             .findFirst()
             .orElse("see " + SteeringSettings.command(key.getKind()) + " list");
     return Arguments.notFound(SteeringSettings.describe(key) + " not found; " + advice);

@@ -21,6 +21,7 @@ import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EndTimedChangeRequest;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SubmitRequest;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -156,7 +157,7 @@ record TimedChangeEnd(
   private RuntimeException notFound() {
     return Arguments.notFound(
         "zone %s has no timed change %s; it may have ended already: see swarmctl zone history %1$s"
-            .formatted(zone, Arguments.printable(request.getId())));
+            .formatted(ShellCommand.word(zone), Arguments.printable(request.getId())));
   }
 
   private List<RRsetChange> confirm(TimedSteps steps, TimedChange change)
@@ -186,6 +187,8 @@ record TimedChangeEnd(
   }
 
   private String command(String action, TimedChange change) {
-    return "swarmctl change %s %s %s".formatted(action, zone, change.id());
+    return "swarmctl change %s %s %s"
+        .formatted(
+            ShellCommand.word(action), ShellCommand.word(zone), ShellCommand.word(change.id()));
   }
 }

@@ -23,6 +23,7 @@ import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.ZoneRequest;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +49,7 @@ public record CatalogHandler(AdminContext context, PrimaryServerHandler primarie
     } else if (source.getPrivate()) {
       throw Arguments.invalid(
           "--private requires --from; for an existing zone, run: swarmctl zone set "
-              + zone
+              + ShellCommand.word(zone)
               + " --private");
     } else if (!hasPrimaries) {
       throw Arguments.failedPrecondition(
@@ -67,7 +68,8 @@ public record CatalogHandler(AdminContext context, PrimaryServerHandler primarie
 
   private void requireAbsent(Kind kind, ZoneId zone, String reason) {
     if (context.clusterSettings().get(kind, zone.toString()).isPresent()) {
-      throw Arguments.failedPrecondition(reason + "; first run swarmctl catalog release " + zone);
+      throw Arguments.failedPrecondition(
+          reason + "; first run swarmctl catalog release " + ShellCommand.word(zone));
     }
   }
 
@@ -146,7 +148,7 @@ public record CatalogHandler(AdminContext context, PrimaryServerHandler primarie
           "zone "
               + zone
               + " cannot become a catalog, because its records come from a primary server or a file; first run swarmctl zone release "
-              + zone);
+              + ShellCommand.word(zone));
     }
   }
 

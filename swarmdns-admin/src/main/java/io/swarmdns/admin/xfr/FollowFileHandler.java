@@ -20,6 +20,7 @@ import io.swarmdns.proto.FollowedZone;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.ZoneRequest;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import java.util.Optional;
@@ -85,7 +86,7 @@ public record FollowFileHandler(AdminContext context) {
               + " is in placement group "
               + placed
               + ", but only zones in group 0 can follow a zone file; first run swarmctl zone move "
-              + zone
+              + ShellCommand.word(zone)
               + " 0");
     }
     new TimedChangeLookup(context).requireNone(zone);

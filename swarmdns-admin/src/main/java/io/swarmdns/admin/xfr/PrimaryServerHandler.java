@@ -28,6 +28,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.ZoneRequest;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
@@ -220,7 +221,7 @@ public record PrimaryServerHandler(AdminContext context) {
       throw Arguments.failedPrecondition(
           "the zone is a catalog that this cluster produces;"
               + " first run swarmctl catalog release "
-              + zone);
+              + ShellCommand.word(zone));
     }
     boolean exists = context.locator().groupOf(zone).isPresent();
     var before = now.primarySource(zone);
@@ -228,7 +229,7 @@ public record PrimaryServerHandler(AdminContext context) {
       throw Arguments.failedPrecondition(
           "the zone already exists; to convert it to a"
               + " secondary zone, run swarmctl zone follow "
-              + zone
+              + ShellCommand.word(zone)
               + " --from ADDRESS");
     }
     if (!mustBeNew && !exists && before.isEmpty()) {
@@ -241,7 +242,7 @@ public record PrimaryServerHandler(AdminContext context) {
               + " follows a zone file on node "
               + fileNode.get()
               + "; first run swarmctl zone release "
-              + zone);
+              + ShellCommand.word(zone));
     }
     long asked = before.map(PrimarySource::getAsked).orElse(0L) + 1;
     return change(now, zone, source.setAsked(asked).setGiven(asked))
@@ -282,7 +283,7 @@ public record PrimaryServerHandler(AdminContext context) {
         : Arguments.failedPrecondition(
             zone
                 + " is not a secondary zone; to convert it to one, run swarmctl zone follow "
-                + zone
+                + ShellCommand.word(zone)
                 + " --from ADDRESS");
   }
 

@@ -15,6 +15,7 @@ import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZoneRequest;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
 import java.time.Instant;
@@ -92,7 +93,8 @@ public record ReleaseHandler(AdminContext context, BindableService service) {
               "keys-missing",
               "%1$s is signed, and the cluster cannot edit it or renew its signatures without the private keys. Validating resolvers will reject the zone when the signatures expire, at %2$s. After the release, run: swarmctl dnssec import %1$s KEY-FILES"
                   .formatted(
-                      zone.getOrigin(), Instant.ofEpochMilli(zone.getPresignedUntilMillis()))));
+                      ShellCommand.word(zone.getOrigin()),
+                      Instant.ofEpochMilli(zone.getPresignedUntilMillis()))));
     }
   }
 
@@ -113,7 +115,7 @@ public record ReleaseHandler(AdminContext context, BindableService service) {
       var first = found.getFirst();
       var message =
           "%s has ALIAS or LUA records from PowerDNS that have no effect yet, for example at %s; convert them with: swarmctl zone release --convert-powerdns %1$s"
-              .formatted(zone, first.getOwner());
+              .formatted(ShellCommand.word(zone), first.getOwner());
       done.addDiagnostics(
           Diagnostics.about("powerdns-records", zone, message)
               .setOwner(first.getOwner())

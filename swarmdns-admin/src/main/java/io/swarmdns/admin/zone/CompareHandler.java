@@ -21,6 +21,7 @@ import io.swarmdns.proto.FollowPrimariesRequest;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.proto.PrimarySource;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.List;
@@ -116,7 +117,9 @@ public record CompareHandler(
   private RuntimeException missing(ZoneId zone) {
     return ZoneInfoHandler.pending(context, zone).isPresent()
         ? Arguments.failedPrecondition(
-            zone + " has never been transferred; for the reason, run swarmctl zone show " + zone)
+            zone
+                + " has never been transferred; for the reason, run swarmctl zone show "
+                + ShellCommand.word(zone))
         : ZoneNotFound.failure(context.locator(), zone);
   }
 

@@ -24,6 +24,7 @@ import io.swarmdns.proto.View;
 import io.swarmdns.proto.ZonePrivacyReply;
 import io.swarmdns.proto.ZonePrivacyRequest;
 import io.swarmdns.proto.ZoneRequest;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 
@@ -111,7 +112,7 @@ public record PrivacyHandler(AdminContext context, GroupHandlerRegistry groups) 
       throw Arguments.failedPrecondition(
           ("%s is stored only in a zone file, so its privacy cannot be changed;"
                   + " first detach the zone from its file with: swarmctl zone release %1$s")
-              .formatted(zone));
+              .formatted(ShellCommand.word(zone)));
     }
   }
 

@@ -49,6 +49,16 @@ class TimedChangesTest extends TimedChangesFixture {
   }
 
   @Test
+  void theSuggestedCommandsQuoteTheZone() throws Exception {
+    var zone = "a`uname`b.test.";
+    var node = cluster.holder().node;
+    node.importText(node.header(zone).setCopyOf("a.test.").setMustBeNew(true), "");
+    var set = "record set " + zone + " www A 192.0.2.9";
+    assertMentions(ctl(0, set + " --for 1h"), "swarmctl change cancel '" + zone + "' ");
+    assertMentions(ctl(0, set), "swarmctl change confirm '" + zone + "' ");
+  }
+
+  @Test
   void likelyMistakesGetWarnings() throws Exception {
     var set = "record set a.test www A 192.0.2.9 --strict ";
     assertMentions(ctl(3, set + "--for 10m"), "longer than the period");

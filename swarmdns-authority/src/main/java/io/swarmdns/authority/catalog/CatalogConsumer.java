@@ -12,6 +12,7 @@ import io.swarmdns.proto.CatalogTemplate;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -149,7 +150,7 @@ final class CatalogConsumer {
           serial,
           "the catalog has no primary server from which to transfer its"
               + " member zones; set one with: swarmctl catalog follow "
-              + catalog
+              + ShellCommand.word(catalog)
               + " --from ADDRESS");
       return;
     }

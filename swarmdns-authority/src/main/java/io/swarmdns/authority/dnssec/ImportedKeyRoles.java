@@ -3,6 +3,7 @@ package io.swarmdns.authority.dnssec;
 import io.swarmdns.authority.dnssec.keys.ZoneKeys;
 import io.swarmdns.proto.SigningKey;
 import io.swarmdns.proto.SigningKey.Stage;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.sign.Delegations;
 import io.swarmdns.zone.sign.KeyData;
 import java.time.Duration;
@@ -114,7 +115,7 @@ record ImportedKeyRoles(ImportedKeys imported) {
           name
               + " continues to sign the DNSKEY RRset, because the parent zone may have a DS record"
               + " for it; check the parent's DS records, then run swarmctl dnssec ds "
-              + imported.zone()
+              + ShellCommand.word(imported.zone())
               + " --published");
     }
     boolean lacksDs = isKsk(key) && !hasDs(key) && imported.keys().stream().anyMatch(this::hasDs);

@@ -7,6 +7,7 @@ import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;
 import io.swarmdns.proto.SigningPolicy;
 import io.swarmdns.proto.ZoneKeyPair;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.ApexSignatures;
@@ -222,7 +223,8 @@ public final class ImportedKeys {
                 + " to replace them, run swarmctl zone unsign %1$s, wait until the zone is unsigned,"
                 + " and import the signed zone and its keys again")
             .formatted(
-                zone, tags(known.getKeysList().stream().map(ZoneKeys::dnskeyRdata).toList())));
+                ShellCommand.word(zone),
+                tags(known.getKeysList().stream().map(ZoneKeys::dnskeyRdata).toList())));
   }
 
   ZoneId zone() {

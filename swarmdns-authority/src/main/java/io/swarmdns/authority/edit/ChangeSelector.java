@@ -6,6 +6,7 @@ import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.ZoneHistory;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.Refused;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NoteKind;
 import java.util.ArrayList;
@@ -142,7 +143,8 @@ public final class ChangeSelector {
         .anyMatch(selected::equals)) {
       var former = selected.getWasPrivate() ? "private" : "public";
       lines.add(
-          "to make the zone %s again, run: swarmctl zone set %s --%1$s".formatted(former, zone));
+          "to make the zone %s again, run: swarmctl zone set %s --%1$s"
+              .formatted(ShellCommand.word(former), ShellCommand.word(zone)));
     }
     lines.addAll(candidates());
     return lines;
@@ -195,7 +197,8 @@ public final class ChangeSelector {
             .takeWhile(step -> !step.equals(change))
             .anyMatch(step ->
                 step.getAfter().getSerial() == serial && ChangeSources.isPrivacyChange(step));
-    var command = "swarmctl zone undo " + zone + " " + Integer.toUnsignedString(serial);
+    var command =
+        "swarmctl zone undo " + ShellCommand.word(zone) + " " + Integer.toUnsignedString(serial);
     return isAmbiguous
         ? command + " --change " + HexFormat.of().formatHex(change.getRequestId().toByteArray())
         : command;

@@ -7,6 +7,7 @@ import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.authority.timed.TimedNotes;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.Refused;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NoteKind;
@@ -168,7 +169,11 @@ record ChangeUndo(GroupContents state, ZoneId zone) {
     return new TimedHistory(this::data)
         .changeOf(obstacle)
         .filter(id -> TimedNotes.find(notes, id).isPresent())
-        .map(id -> "to end the timed change, run: swarmctl change cancel " + zone + " " + id)
+        .map(id ->
+            "to end the timed change, run: swarmctl change cancel "
+                + ShellCommand.word(zone)
+                + " "
+                + ShellCommand.word(id))
         .orElseGet(
             () -> "undo that change first: " + ChangeSelector.command(zone, obstacle, steps));
   }

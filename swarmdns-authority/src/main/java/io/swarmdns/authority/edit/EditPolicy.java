@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.proto.Refused.Kind;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.EditOperation;
@@ -79,7 +80,7 @@ record EditPolicy(GroupContents state) {
             Kind.INVALID,
             zone,
             "view %s refers to the zone; first run: swarmctl view set %1$s --remove-reference %2$s"
-                .formatted(view.getName(), zone));
+                .formatted(ShellCommand.word(view.getName()), ShellCommand.word(zone)));
       }
     }
   }
@@ -145,7 +146,7 @@ record EditPolicy(GroupContents state) {
             zone,
             "the zone is stored only in a zone file, which a dynamic update cannot modify;"
                 + " to allow updates, detach the zone from its file with: swarmctl zone release "
-                + zone);
+                + ShellCommand.word(zone));
       }
       return;
     }
@@ -159,7 +160,7 @@ record EditPolicy(GroupContents state) {
               : "the zone follows a zone file on node "
                   + follows
                   + ": edit that file, or detach the zone from it with: swarmctl zone release "
-                  + zone);
+                  + ShellCommand.word(zone));
     }
   }
 
@@ -178,7 +179,7 @@ record EditPolicy(GroupContents state) {
               ? PrimaryServerText.readOnlyReason(zone, primary.get())
               : "the zone is a catalog zone that the cluster maintains automatically;"
                   + " to edit or delete it, first run: swarmctl catalog release "
-                  + zone);
+                  + ShellCommand.word(zone));
     }
     if (!readOnly && source instanceof EditSource.Primary) {
       throw new ChangesetRefused(

@@ -4,6 +4,7 @@ import io.swarmdns.authority.edit.ZoneEditRequest.FullZone;
 import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.proto.Refused.Kind;
 import io.swarmdns.proto.SubmitRequest;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.OverlayBuilder;
@@ -84,7 +85,7 @@ public record OverlayRequests(GroupContents state) {
             Kind.FOLLOWS_FILE,
             overlay,
             "the base zone is served directly from a zone file; first run: swarmctl zone release "
-                + id);
+                + ShellCommand.word(id));
       }
       if (base.get().isSigned() && !state.isSignedHere(id)) {
         throw new ChangesetRefused(

@@ -1,6 +1,7 @@
 package io.swarmdns.authority.edit;
 
 import io.swarmdns.proto.PrimarySource;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 
 /// Builds user-facing messages about the primary servers of a secondary zone.
@@ -16,7 +17,7 @@ public final class PrimaryServerText {
     return "the zone is a secondary zone of primary server "
         + addresses(source)
         + ": edit it there, or make this cluster its primary with: swarmctl zone release "
-        + zone;
+        + ShellCommand.word(zone);
   }
 
   /// Lists the addresses of the primary servers, for example `192.0.2.1:53 or 192.0.2.2:53`.

@@ -4,6 +4,7 @@ import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SubmitRequest;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.PrivacyMark;
 import io.swarmdns.zone.store.Proposal;
@@ -67,6 +68,8 @@ public record PrivacyRules(GroupContents state) {
                 Refused.Kind.PRECONDITION,
                 zone.toString(),
                 "the change would alter whether the existing zone is private",
-                "retry, or first run swarmctl zone set " + zone + " with --private or --public"));
+                "retry, or first run swarmctl zone set "
+                    + ShellCommand.word(zone)
+                    + " with --private or --public"));
   }
 }

@@ -14,6 +14,7 @@ import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.ZoneFields;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.canonical.CanonicalZoneWriter;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
@@ -183,7 +184,7 @@ record RequestTranslator(GroupContents state, EditPolicy policy) {
               Refused.Kind.PRECONDITION,
               id,
               "%s has a timed change, which would not follow the rename; confirm or cancel it first, see swarmctl change list %s"
-                  .formatted(names.getKey(), id));
+                  .formatted(names.getKey(), ShellCommand.word(id)));
         }
         for (var note : notes.at(names.getKey()).entrySet()) {
           int type = note.getKey();
@@ -340,12 +341,12 @@ record RequestTranslator(GroupContents state, EditPolicy policy) {
         + then
         + ", and a rollback assigns a new serial that only the"
         + " external signer can sign; run swarmctl zone export "
-        + zone
+        + ShellCommand.word(zone)
         + " --serial "
-        + then
+        + ShellCommand.word(then)
         + " --file FILE; then raise the serial in FILE above the zone's current"
         + " serial, and sign FILE with your keys; then run swarmctl zone import "
-        + zone
+        + ShellCommand.word(zone)
         + " SIGNED-FILE";
   }
 
@@ -371,7 +372,7 @@ record RequestTranslator(GroupContents state, EditPolicy policy) {
           "serial "
               + Integer.toUnsignedString(serial)
               + " cannot be restored from the zone's history; see swarmctl zone history "
-              + zone);
+              + ShellCommand.word(zone));
     }
     if (wasUnsignedAfter(zone, serial)) {
       steps =

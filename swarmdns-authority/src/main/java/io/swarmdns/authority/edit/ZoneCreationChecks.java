@@ -6,6 +6,7 @@ import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SubmitRequest;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.Optional;
 
@@ -24,7 +25,7 @@ public final class ZoneCreationChecks {
     return rejection(
         zone,
         "view %s does not exist; create it with: swarmctl view create %1$s --from NETWORK"
-            .formatted(zone.view()));
+            .formatted(ShellCommand.word(zone.view())));
   }
 
   /// Returns a rejection if an older node could publish the records of a private zone or a view.

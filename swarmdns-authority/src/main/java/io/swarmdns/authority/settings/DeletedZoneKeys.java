@@ -4,6 +4,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SignedZone;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.Optional;
 
@@ -46,7 +47,7 @@ public record DeletedZoneKeys(Settings cluster, ZoneId zone) {
                 + " Validating resolvers reject the new zone if the parent zone still has only the"
                 + " old DS records; replace or remove them, or sign with the old keys:"
                 + " swarmctl zone sign %s --reuse-keys")
-            .formatted(zone, zone);
+            .formatted(zone, ShellCommand.word(zone));
   }
 
   /// Returns the change that makes retained keys the keys of the zone again.

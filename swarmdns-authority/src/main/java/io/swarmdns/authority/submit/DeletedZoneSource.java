@@ -2,6 +2,7 @@ package io.swarmdns.authority.submit;
 
 import io.grpc.Status;
 import io.swarmdns.peer.channel.GrpcError;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.canonical.CanonicalZoneReader;
 import io.swarmdns.zone.canonical.CanonicalZoneWriter;
 import io.swarmdns.zone.canonical.SerialChange;
@@ -51,7 +52,7 @@ public record DeletedZoneSource(GroupContext group) implements ZoneSource {
         Status.NOT_FOUND,
         reason
             + ". If the zone is in a backup, restore it with: swarmctl backup restore --zone "
-            + zone);
+            + ShellCommand.word(zone));
   }
 
   private static byte[] stream(ZoneVersion version, int serial) throws IOException {

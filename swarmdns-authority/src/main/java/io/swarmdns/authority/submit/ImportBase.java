@@ -6,6 +6,7 @@ import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.Resigning;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.Refused;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.canonical.AuthoredDiff;
 import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.NameHash;
@@ -177,7 +178,7 @@ public final class ImportBase implements AutoCloseable {
         ? refused(
             Refused.Kind.INVALID,
             "the imported zone is private, but the existing zone is public; first run: swarmctl zone set "
-                + zone
+                + ShellCommand.word(zone)
                 + " --private")
         : Optional.empty();
   }

@@ -3,6 +3,7 @@ package io.swarmdns.authority.submit;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.timed.TimedOutcomes;
 import io.swarmdns.authority.timed.TimedWarnings;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.store.AutomaticPtrs;
@@ -44,7 +45,7 @@ record OverlayImport(ImportBase target, GroupState state, ExportComments comment
     if (state.isFromFile(base)) {
       return Optional.of(
           "the base zone is served directly from a zone file; first run: swarmctl zone release "
-              + base);
+              + ShellCommand.word(base));
     }
     if (!state.has(base) && !target.isBasePlanned()) {
       return Optional.of(

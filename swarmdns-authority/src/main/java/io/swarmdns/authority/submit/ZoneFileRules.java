@@ -3,6 +3,7 @@ package io.swarmdns.authority.submit;
 import io.swarmdns.authority.edit.PrimaryServerText;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.proto.Refused;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.Optional;
 
@@ -36,7 +37,9 @@ public final class ZoneFileRules {
               "the zone is in placement group "
                   + placed.getGroup()
                   + ", but only zones in group 0 can follow a zone file",
-              "remove the zone file, or first run: swarmctl zone move " + zone + " 0"));
+              "remove the zone file, or first run: swarmctl zone move "
+                  + ShellCommand.word(zone)
+                  + " 0"));
     }
     if (followed.equals(fileAt)) {
       return Optional.empty();
@@ -48,13 +51,14 @@ public final class ZoneFileRules {
                 zone,
                 "the zone already exists and does not follow a zone file",
                 "remove the zone file, or make the zone follow the file with: swarmctl zone follow "
-                    + zone
+                    + ShellCommand.word(zone)
                     + " --node "
-                    + fileAt)
+                    + ShellCommand.word(fileAt))
             : Refusals.of(
                 Refused.Kind.FOLLOWS_FILE,
                 zone,
                 "the zone follows a zone file on node " + followed,
-                "edit that file, or detach the zone from it with: swarmctl zone release " + zone));
+                "edit that file, or detach the zone from it with: swarmctl zone release "
+                    + ShellCommand.word(zone)));
   }
 }

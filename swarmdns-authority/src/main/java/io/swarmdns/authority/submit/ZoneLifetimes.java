@@ -11,6 +11,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SteeringSetting.Lifetime;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.Optional;
 import java.util.function.Function;
@@ -49,7 +50,7 @@ public record ZoneLifetimes(GroupContext rootGroup, SettingsWriter settings) {
                 + " because not every node can keep those keys apart",
             "upgrade all nodes, undelete the zone, or discard the keys with:"
                 + " swarmctl zone unsign --now "
-                + zone));
+                + ShellCommand.word(zone)));
   }
 
   /// Gives a deleted zone its keys back, so that the zone is signed from its first version on.

@@ -8,6 +8,7 @@ import io.swarmdns.proto.PlacedZone;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.system.Sleeper;
 import io.swarmdns.zone.name.ZoneId;
 import java.security.SecureRandom;
@@ -121,7 +122,7 @@ public final class ZoneMove {
               Refused.Kind.INVALID,
               zone,
               "an overlay stays in the placement group of its base zone",
-              "move both with: swarmctl zone move " + base));
+              "move both with: swarmctl zone move " + ShellCommand.word(base)));
     }
     var refused = move(author, zone, target);
     for (var overlay : from.store().overlays().of(zone)) {
@@ -225,7 +226,7 @@ public final class ZoneMove {
       reason =
           "the zone follows a zone file, which is possible only in group 0;"
               + " to move the zone, first run: swarmctl zone release "
-              + zone;
+              + ShellCommand.word(zone);
     } else {
       return Optional.empty();
     }

@@ -10,6 +10,7 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.ZoneEdit;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Zone;
 import java.util.ArrayList;
@@ -158,7 +159,7 @@ public record ZonePrivacy(GroupContext group, SettingsWriter settings) {
   static String publicationWarning(ZoneId zone) {
     return ("%s was private when it was deleted, but the new zone and its history are public;"
             + " to change that, run swarmctl zone set %1$s --private")
-        .formatted(zone);
+        .formatted(ShellCommand.word(zone));
   }
 
   /// Skips the zones that another request has made private in the meantime.

@@ -4,6 +4,7 @@ import io.swarmdns.proto.Refused.Kind;
 import io.swarmdns.proto.StoredTimedChange;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.Timing;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
@@ -153,7 +154,7 @@ public record NewTimedChange(
       throw refused(
           Kind.INVALID,
           "the change has no effect on the present records, so it cannot be timed",
-          "for pending changes, see swarmctl change list " + zone.id());
+          "for pending changes, see swarmctl change list " + ShellCommand.word(zone.id()));
     }
     if (rrsets.stream().anyMatch(rrset -> rrset.type() == RrType.SOA)) {
       throw refused(Kind.INVALID, "a timed change cannot change the SOA record", "");
@@ -193,7 +194,7 @@ public record NewTimedChange(
         Kind.INVALID,
         "%s already has %s".formatted(other.rrsets().getFirst(), other),
         "confirm or cancel that change first, for example with: swarmctl change cancel %s %s"
-            .formatted(zone.id(), other.id()));
+            .formatted(ShellCommand.word(zone.id()), ShellCommand.word(other.id())));
   }
 
   private void checkSize(TimedChange change) throws TimedChangeRefused {

@@ -1,6 +1,7 @@
 package io.swarmdns.authority.timed;
 
 import io.swarmdns.proto.TextProblem;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.store.RRsetChange;
@@ -133,7 +134,7 @@ public final class TimedImport {
       return about(change, others, ", so the file's other records or TTL are not imported")
           .setAdvice(
               "correct the file, or confirm or cancel the change first; see swarmctl change list "
-                  + current.id());
+                  + ShellCommand.word(current.id()));
     }
     if (form == Text.FILE && willFinish) {
       var missing =
@@ -153,7 +154,7 @@ public final class TimedImport {
         return about(change, declared, ", which will be reverted although the file has this state")
             .setAdvice(
                 "to keep it, run: swarmctl change confirm %s %s"
-                    .formatted(current.id(), change.id()));
+                    .formatted(ShellCommand.word(current.id()), ShellCommand.word(change.id())));
       }
     }
     var omitted = rrsets.stream().filter(rrset -> isOmitted(change, rrset)).toList();
@@ -161,7 +162,7 @@ public final class TimedImport {
       return about(change, omitted, ", so its records stay although the file omits them")
           .setAdvice(
               "repeat the import after the change has ended; see swarmctl change list "
-                  + current.id());
+                  + ShellCommand.word(current.id()));
     }
     return about(change, change.rrsets(), ", which the import leaves alone").setInformational(true);
   }
@@ -210,7 +211,7 @@ public final class TimedImport {
     }
     var message =
         "%,d further timed changes are not named; see swarmctl change list %s"
-            .formatted(all.size() - WARNINGS_MAX, current.id());
+            .formatted(all.size() - WARNINGS_MAX, ShellCommand.word(current.id()));
     var rest = all.get(WARNINGS_MAX).toBuilder().clearOwner().clearType().clearAdvice();
     all.set(WARNINGS_MAX, rest.setMessage(message).build());
     return all.subList(0, WARNINGS_MAX + 1);

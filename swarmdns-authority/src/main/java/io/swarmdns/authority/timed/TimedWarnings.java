@@ -1,6 +1,7 @@
 package io.swarmdns.authority.timed;
 
 import io.swarmdns.proto.TextProblem;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.NoteKind;
@@ -133,7 +134,11 @@ public record TimedWarnings(ZoneVersion zone, NameHash hasher) {
   }
 
   private String command(String action, TimedChange change) {
-    return "swarmctl change %s %s %s".formatted(action, zone.id(), change.id());
+    return "swarmctl change %s %s %s"
+        .formatted(
+            ShellCommand.word(action),
+            ShellCommand.word(zone.id()),
+            ShellCommand.word(change.id()));
   }
 
   private TextProblem.Builder about(TimedChange part, String message) {

@@ -10,6 +10,7 @@ import io.swarmdns.authority.submit.TransferSubmitter;
 import io.swarmdns.authority.xfrin.XfrClient.Received;
 import io.swarmdns.proto.PrimarySource;
 import io.swarmdns.proto.Refused;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.canonical.ZonemdCheck;
 import io.swarmdns.zone.check.TransferChecks;
 import io.swarmdns.zone.memory.Lease;
@@ -254,7 +255,7 @@ record ZoneRefresh(
                   primary,
                   Integer.toUnsignedString(serial),
                   Integer.toUnsignedString(knownSerial),
-                  zone));
+                  ShellCommand.word(zone)));
     }
   }
 
@@ -377,7 +378,7 @@ record ZoneRefresh(
   private String decreaseWarning(String decrease) {
     return decrease
         + "; check for secondary servers that are now ahead with: swarmctl secondary show "
-        + zone;
+        + ShellCommand.word(zone);
   }
 
   /// Returns the warning for a signed version from a primary server, or an empty string if the
@@ -388,7 +389,7 @@ record ZoneRefresh(
                 + " so the parent zone must keep this cluster's DS record. To serve the primary"
                 + " server's signatures, run swarmctl zone unsign --now %s and then swarmctl zone"
                 + " transfer %s, once the parent zone has the primary server's DS record")
-            .formatted(zone, zone, zone)
+            .formatted(zone, ShellCommand.word(zone), ShellCommand.word(zone))
         : "";
   }
 

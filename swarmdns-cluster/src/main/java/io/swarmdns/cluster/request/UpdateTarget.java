@@ -4,6 +4,7 @@ import io.swarmdns.authority.acl.PrivateChildren;
 import io.swarmdns.authority.settings.ViewSettings;
 import io.swarmdns.authority.settings.ZoneReservations;
 import io.swarmdns.authority.update.UpdateMessage;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
@@ -64,7 +65,7 @@ public record UpdateTarget(RequestedZone zone) {
     if (zone.hidden().isPresent()) {
       return Optional.of(
           "the requester's view has its own zone with this name; allow the update with: swarmctl grant update "
-              + zone.hidden().get());
+              + ShellCommand.word(zone.hidden().get()));
     }
     var key = zone.resolver().requester().key().map(DomainName::toString).orElse(UNSIGNED);
     return mayForward(key)
@@ -72,7 +73,7 @@ public record UpdateTarget(RequestedZone zone) {
         : Optional.of(
             ("the primary server of %s might apply a forwarded UPDATE to another view; send it to that server, or, if the nodes get"
                     + " the same view there, repeat swarmctl zone follow with --forward-updates %s")
-                .formatted(zone.id(), key));
+                .formatted(zone.id(), ShellCommand.word(key)));
   }
 
   /// Returns whether an UPDATE with this key selects the same view on the primary server as a
@@ -115,7 +116,10 @@ public record UpdateTarget(RequestedZone zone) {
                 ? lostZoneReason(child)
                 : ("%s is inside the private zone %s, but would become public in %s; let the client find the private zone with"
                         + " swarmctl grant query %2$s, or allow a public record with swarmctl grant update %3$s --name %1$s")
-                    .formatted(owner, child, zone.id()));
+                    .formatted(
+                        ShellCommand.word(owner),
+                        ShellCommand.word(child),
+                        ShellCommand.word(zone.id())));
   }
 
   private Optional<ZoneId> reservedChild(DomainName owner) {

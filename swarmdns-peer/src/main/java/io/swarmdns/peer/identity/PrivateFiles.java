@@ -1,5 +1,6 @@
 package io.swarmdns.peer.identity;
 
+import io.swarmdns.system.ShellCommand;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -95,7 +96,7 @@ public final class PrivateFiles {
           file
               + " is accessible to users other than its owner, so its key may be"
               + " compromised. If the key is still safe, run: chmod 600 "
-              + file);
+              + ShellCommand.word(file));
     }
     return read(file);
   }

@@ -16,6 +16,7 @@ import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.check.LoadedZone;
 import io.swarmdns.zone.check.ZoneFileLoader;
 import io.swarmdns.zone.name.ZoneId;
@@ -197,9 +198,9 @@ public final class FollowedDirectory {
         zone,
         "cannot create the zone from its file: " + context.node() + " is not a primary node",
         "create the zone at a primary node, then run: swarmctl zone follow "
-            + zone
+            + ShellCommand.word(zone)
             + " --node "
-            + context.node());
+            + ShellCommand.word(context.node()));
   }
 
   /// @return whether the file is new or has changed, even if its import failed

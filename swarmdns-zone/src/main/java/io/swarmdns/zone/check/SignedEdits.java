@@ -1,5 +1,6 @@
 package io.swarmdns.zone.check;
 
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
@@ -61,10 +62,10 @@ public final class SignedEdits {
 
   private static String advice(ZoneId zone) {
     return "edit and re-sign the zone file instead: run swarmctl zone export "
-        + zone
+        + ShellCommand.word(zone)
         + " --file FILE; edit FILE, increase its serial and sign it"
         + " with your keys; then run swarmctl zone import "
-        + zone
+        + ShellCommand.word(zone)
         + " SIGNED-FILE. Importing a file without signatures makes the zone unsigned";
   }
 

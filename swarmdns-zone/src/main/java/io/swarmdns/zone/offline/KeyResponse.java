@@ -1,5 +1,6 @@
 package io.swarmdns.zone.offline;
 
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.offline.KeyRequest.ListedKey;
@@ -130,7 +131,7 @@ public record KeyResponse(KeyRequest request, List<Signed> signatures) {
     return sheet.text(
         List.of(
             "Signatures from the offline KSK of " + zone + ", to be imported with:",
-            "  swarmctl dnssec import-response " + zone + " THIS-FILE"));
+            "  swarmctl dnssec import-response " + ShellCommand.word(zone) + " THIS-FILE"));
   }
 
   /// Returns the zone that a response is for; see [#read].

@@ -1,5 +1,6 @@
 package io.swarmdns.zone.store;
 
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
 import java.util.List;
@@ -21,7 +22,7 @@ public final class PrivacyMark {
     if (zone.isPrivate() && AutomaticPtrs.hasPrivateNames(zone)) {
       throw new EditRefused(
           "the zone has automatic PTR records with names from a private zone; first run: swarmctl zone ptr %s --off"
-              .formatted(zone.id()));
+              .formatted(ShellCommand.word(zone.id())));
     }
     return inversion(zone);
   }

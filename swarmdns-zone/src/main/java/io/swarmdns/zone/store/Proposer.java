@@ -1,5 +1,6 @@
 package io.swarmdns.zone.store;
 
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
@@ -158,7 +159,7 @@ final class Proposer {
             version.origin(),
             "the zone is signed, but its new content could not be signed;"
                 + " try again, and check: swarmctl dnssec status "
-                + version.id());
+                + ShellCommand.word(version.id()));
       }
     }
     var refusal = place(base, version, steps);

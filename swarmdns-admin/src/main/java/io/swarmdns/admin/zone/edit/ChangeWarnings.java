@@ -20,6 +20,7 @@ import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneFinding;
 import io.swarmdns.system.Plural;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
@@ -157,7 +158,9 @@ public record ChangeWarnings(
     if (findings.size() > LISTED_MAX) {
       var message =
           "the change adds %s; see swarmctl zone check %s"
-              .formatted(Plural.of(findings.size() - LISTED_MAX, "further finding"), zone);
+              .formatted(
+                  Plural.of(findings.size() - LISTED_MAX, "further finding"),
+                  ShellCommand.word(zone));
       warnings.add(Diagnostics.about("record", zone, message).build());
     }
     return List.copyOf(warnings);

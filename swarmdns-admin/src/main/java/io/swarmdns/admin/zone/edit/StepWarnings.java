@@ -18,6 +18,7 @@ import io.swarmdns.authority.timed.forecast.RelatedChanges;
 import io.swarmdns.authority.timed.forecast.StepForecast;
 import io.swarmdns.authority.timed.forecast.StepJudge;
 import io.swarmdns.proto.TextProblem;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NoteKind;
@@ -144,7 +145,8 @@ public record StepWarnings(StoredNames stored, PlannedZones plan, Predicate<Zone
                 .setType(RecordTypes.name(user.type()))
                 .setAdvice(
                     "to keep the target, run: swarmctl change confirm %s %s"
-                        .formatted(other, expiry.getTimedChange()))
+                        .formatted(
+                            ShellCommand.word(other), ShellCommand.word(expiry.getTimedChange())))
                 .build());
       }
     }
@@ -186,7 +188,7 @@ public record StepWarnings(StoredNames stored, PlannedZones plan, Predicate<Zone
                         "%s: this change removes the target of %s"
                             .formatted(user.getTarget(), EffectText.of(user)))
                     .setOwner(user.getTarget())
-                    .setAdvice("see swarmctl change list " + user.getZone())
+                    .setAdvice("see swarmctl change list " + ShellCommand.word(user.getZone()))
                     .build())
             .toList();
   }

@@ -17,6 +17,7 @@ import io.swarmdns.peer.channel.ResponseStream;
 import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.TextPiece;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.check.ZoneChecks;
 import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.DomainName;
@@ -241,7 +242,7 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator locat
               + " does not reach back to serial "
               + Integer.toUnsignedString(serial)
               + "; see swarmctl zone history "
-              + zone);
+              + ShellCommand.word(zone));
     }
     return Optional.of(ZoneMessages.changes(changes.get()));
   }

@@ -6,6 +6,7 @@ import io.swarmdns.authority.timed.TimedWarnings;
 import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.system.Plural;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +40,8 @@ final class OmittedTimedChanges {
               zone,
               "the export omits %s; see swarmctl change list %s"
                   .formatted(
-                      Plural.of(changes.size() - NAMED_MAX, "further timed change"), zone.id())));
+                      Plural.of(changes.size() - NAMED_MAX, "further timed change"),
+                      ShellCommand.word(zone.id()))));
     }
     return remarks;
   }

@@ -6,6 +6,7 @@ import io.swarmdns.authority.submit.Refusals;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.RRsetChange;
 import io.swarmdns.proto.Refused;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +52,7 @@ sealed interface HistoryPath {
           "serial "
               + Integer.toUnsignedString(toAt < 0 ? to : from)
               + " is not in the retained history",
-          "see swarmctl zone history " + zone);
+          "see swarmctl zone history " + ShellCommand.word(zone));
     }
     var steps = new ArrayList<RRsetChange>();
     for (int i = Math.min(fromAt, toAt); i < Math.max(fromAt, toAt); i++) {

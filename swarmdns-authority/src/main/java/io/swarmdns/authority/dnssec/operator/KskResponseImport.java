@@ -8,6 +8,7 @@ import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;
 import io.swarmdns.proto.SigningKey.Stage;
 import io.swarmdns.proto.SigningPolicy;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.offline.KeyRequest;
 import io.swarmdns.zone.offline.KeyRequest.Role;
@@ -40,7 +41,7 @@ public record KskResponseImport(ZoneId id, KeyResponse response, long nowMillis)
       throw new IllegalArgumentException(
           "does not cover the zone's current keys; create a new"
               + " request with: swarmctl dnssec request "
-              + id
+              + ShellCommand.word(id)
               + " FILE");
     }
     return next.build();
@@ -55,7 +56,7 @@ public record KskResponseImport(ZoneId id, KeyResponse response, long nowMillis)
           "expired at "
               + Instant.ofEpochSecond(request().untilSeconds())
               + "; create a new request with: swarmctl dnssec request "
-              + id
+              + ShellCommand.word(id)
               + " FILE");
     }
     if (request().writtenSeconds() * 1_000 < zone.getOffline().getRequestedMillis()) {

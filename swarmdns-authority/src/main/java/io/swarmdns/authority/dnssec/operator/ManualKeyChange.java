@@ -26,6 +26,7 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.DnskeyPublicKey;
 import io.swarmdns.zone.sign.KeyData;
@@ -134,7 +135,7 @@ public final class ManualKeyChange {
       throw ManualKeys.refusal(
           "DNSSEC is being disabled, but resolvers may still depend on the old keys; set the zone's"
               + " 'dnssec' field to true to use them again, or see swarmctl dnssec status "
-              + zoneId);
+              + ShellCommand.word(zoneId));
     }
     return SignedZone.newBuilder().setStripping(true).setDormant(ending.getDormant()).build();
   }

@@ -9,6 +9,7 @@ import io.swarmdns.cluster.backup.restore.ZoneBackupReader;
 import io.swarmdns.proto.OpenedKey;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.ShellCommand;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -56,7 +57,7 @@ public record DrillKeys(Vault vault, SignerKeys signer) {
         if (opened.stream().noneMatch(key -> key.getEpoch().equals(epoch))) {
           return new IOException(
               "swarmctl did not decrypt the epoch key "
-                  + ObjectName.ofKey(epoch)
+                  + ShellCommand.word(ObjectName.ofKey(epoch))
                   + ", which the restore needs",
               failure);
         }

@@ -98,7 +98,7 @@ public final class LaterRevocations {
         var number = setting.getKey().getName();
         add(
             "grant " + number + " was revoked (" + commands(setting.getGrant(), "") + ")",
-            "swarmctl revoke " + number);
+            "swarmctl revoke " + ShellCommand.word(number));
         change.addRemove(setting.getKey());
       }
     }
@@ -167,7 +167,7 @@ public final class LaterRevocations {
           name.isEmpty()
               ? "swarmctl view create NAME --no-inherit --from NETWORK"
               : "swarmctl view set "
-                  + name
+                  + ShellCommand.word(name)
                   + (newest.get(Kind.VIEW, name).isPresent()
                       ? " --from NETWORK"
                       : " --not-from any"));
