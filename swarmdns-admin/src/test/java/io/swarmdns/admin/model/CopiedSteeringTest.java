@@ -5,7 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.grpc.StatusRuntimeException;
+import io.swarmdns.authority.settings.SteeringSettings;
+import io.swarmdns.proto.ApplySteeringRequest;
 import io.swarmdns.proto.ImportHeader;
+import io.swarmdns.zone.name.ZoneId;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,6 +65,23 @@ class CopiedSteeringTest extends TimedChangesFixture {
     assertMentions(copy("a.test..office", "b.test..office"), "committed");
 
     assertMentions(ctl(0, "pool list --zone b.test..office"), "web");
+  }
+
+  @Test
+  void aRestrictedPoolStaysRestricted() throws Exception {
+    var node = cluster.holder().node;
+    var request =
+        "restricted {pools {zone: 'a.test.' name: 'own' targets {address: '192.0.2.12'}}}";
+    var _ = node.admin().applySteering(ModelCluster.parse(ApplySteeringRequest.class, request));
+
+    copy("a.test.", "b.test.");
+
+    var restricted =
+        new SteeringSettings(node.state.settings())
+            .ownedBy(ZoneId.parse("b.test.")).stream()
+                .filter(setting -> setting.getSteering().getRestricted())
+                .map(setting -> SteeringSettings.name(setting.getKey()));
+    assertEquals(List.of("own"), restricted.toList());
   }
 
   @Test
