@@ -2,6 +2,7 @@ package io.swarmdns.convert;
 
 import io.swarmdns.proto.PoolSpec;
 import io.swarmdns.proto.SteeringDefinitions;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.steer.Target;
@@ -78,7 +79,9 @@ final class Route53Routing {
           0,
           "the export contains no health checks, so these pools do not fail over yet: "
               + String.join(", ", checks),
-          "recreate each check with: swarmctl pool set POOL --zone " + zone + " --check URL");
+          "recreate each check with: swarmctl pool set POOL --zone "
+              + ShellCommand.word(zone)
+              + " --check URL");
     }
   }
 

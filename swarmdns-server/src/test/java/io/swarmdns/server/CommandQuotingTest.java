@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
@@ -26,26 +25,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CommandQuotingTest {
   private static final Pattern PROGRAM = Pattern.compile("\\b(swarmctl|swarmdnsd|dig|chmod) ");
 
-  /// These files still insert unquoted values. Do not add to the list.
-  private static final Set<String> EXEMPT =
-      Set.of(
-          "ImportConfigCommand.java",
-          "RecordCommand.java",
-          "Route53Routing.java",
-          "TimedChangeLookup.java",
-          "ZoneDirectory.java",
-          "ZoneLoadPass.java",
-          "ZoneRoutes.java");
-
   @Test
   void everyValueInACommandIsQuoted() throws IOException {
     var sources = new ArrayList<JavaFileObject>();
     for (var file : PrintedCommandsTest.sources(".java")) {
       var code = Files.readString(file);
       boolean isProduct = !file.toString().contains("swarmdns-bench");
-      if (isProduct
-          && PROGRAM.matcher(code).find()
-          && !EXEMPT.contains(file.getFileName().toString())) {
+      if (isProduct && PROGRAM.matcher(code).find()) {
         sources.add(SimpleJavaFileObject.forSource(file.toUri(), code));
       }
     }

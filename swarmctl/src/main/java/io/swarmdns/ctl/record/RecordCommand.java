@@ -111,7 +111,7 @@ public final class RecordCommand extends CommandGroup {
         && RecordTypes.parse(request.getOwner()).isPresent()) {
       session.note(
           "%1$s is read as a name; to list that type, run: swarmctl record list ZONE '' %1$s"
-              .formatted(request.getOwner()));
+              .formatted(ShellCommand.word(request.getOwner())));
     }
     var listing = session.listing(ExportedRecord.COLUMNS, "records", "no matching records");
     ExportedRecord.forEach(

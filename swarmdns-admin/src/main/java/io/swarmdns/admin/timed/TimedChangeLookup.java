@@ -17,6 +17,7 @@ import io.swarmdns.authority.timed.forecast.StepForecast;
 import io.swarmdns.authority.timed.forecast.StepJudge;
 import io.swarmdns.proto.ListTimedChangesRequest;
 import io.swarmdns.proto.TimedChangeInfo;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.ArrayList;
@@ -48,7 +49,7 @@ public record TimedChangeLookup(AdminContext context) {
     if (!changes.isEmpty()) {
       throw Arguments.failedPrecondition(
           "zone %s has timed changes, which could no longer run; confirm or cancel them first, see swarmctl change list %1$s"
-              .formatted(zone));
+              .formatted(ShellCommand.word(zone)));
     }
   }
 

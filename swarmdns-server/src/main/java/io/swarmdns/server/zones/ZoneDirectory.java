@@ -1,6 +1,7 @@
 package io.swarmdns.server.zones;
 
 import io.swarmdns.authority.state.ZoneFileInventory;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.check.ZoneFileLoader;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneStore;
@@ -115,7 +116,7 @@ public final class ZoneDirectory {
             "the file is ignored: its zone was released and is now edited with swarmctl",
             "remove the file; or, to serve the zone from the"
                 + " file again, run swarmctl zone delete "
-                + file.zone()
+                + ShellCommand.word(file.zone())
                 + " and reload"));
     return true;
   }

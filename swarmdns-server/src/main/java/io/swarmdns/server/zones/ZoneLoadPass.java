@@ -1,5 +1,6 @@
 package io.swarmdns.server.zones;
 
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.cache.ImageFile.StoredZone;
 import io.swarmdns.zone.check.LoadedZone;
 import io.swarmdns.zone.check.ZoneFileLoader;
@@ -168,7 +169,7 @@ final class ZoneLoadPass {
                   : "POOL, STEER, ALIAS and LUA records do not work in a zone that is served directly"
                       + " from its file, because the server must store the records derived from them",
               "move the file out of the zone directory, reload, and run: swarmctl zone import "
-                  + file.file().zone()
+                  + ShellCommand.word(file.file().zone())
                   + " FILE");
       report(cause);
       failed(file.file(), cause);

@@ -12,6 +12,7 @@ import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.system.Plural;
+import io.swarmdns.system.ShellCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -183,7 +184,7 @@ public final class ImportConfigCommand extends SwarmCommand {
     problems.forEach(session::warn);
     session.print(
         "%nThe cluster is unchanged. Review the files, and apply them without --prune: swarmctl apply %s%s"
-            .formatted(to, settings.getKeysCount() > 0 ? " --secrets DIR" : ""));
+            .formatted(ShellCommand.word(to), settings.getKeysCount() > 0 ? " --secrets DIR" : ""));
     report.writeJson(problems);
     return problems.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
   }

@@ -18,6 +18,7 @@ import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZonePlan;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.proto.powerdns.ActionResult;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.transport.http.WebExchange;
 import io.swarmdns.zone.store.Placeholders;
 import java.io.IOException;
@@ -151,7 +152,7 @@ final class ZoneRoutes {
     if (isAttached(call, zone) && zone.getGuards().getProtection().getProtect()) {
       throw ApiException.invalid(
           "the zone is protected; an owner must first run: swarmctl zone set "
-              + zone.getOrigin()
+              + ShellCommand.word(zone.getOrigin())
               + " --no-protect");
     }
   }

@@ -1,11 +1,11 @@
-package io.swarmdns.ctl.typed;
+package io.swarmdns.server;
 
 import io.swarmdns.ctl.outcome.CommandFailure;
 import java.util.ArrayList;
 import java.util.List;
 
 /// Splits a line into words as a shell does. Quotes group words and are removed.
-public final class ShellWords {
+final class ShellWords {
   private ShellWords() {}
 
   /// Returns the words of a line. The list is empty for a blank line or a `#` comment.
