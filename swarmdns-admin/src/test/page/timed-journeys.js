@@ -20,6 +20,7 @@ test("a temporary deletion is listed, and can be extended or reverted at once", 
   await click(/^Extend change /);
   await page.getByLabel("Extend by").fill("3d");
   await confirm("Extend");
+  await page.getByRole("dialog").waitFor({ state: "detached" });
   const [{ timetable }] = (await api("GET", "zones/timed.example./timed-changes")).changes;
   assert.ok(Number(timetable.at(-1).time_millis) > Date.now() + 3 * 86_400_000);
   await click(/^Cancel change /);
