@@ -54,6 +54,7 @@ final class SettingSamples {
           ZONE_PROTECTION,
           GUARD_SUSPENSION,
           GUARD_REFUSAL,
+          DELEGATION,
           PRIVATE_ZONE ->
           Optional.empty();
       case SWARM -> sample(kind, "", "swarm {hmac_md5_allowed: true}", Restored.AS_SAVED);

@@ -59,6 +59,7 @@ public final class GuardedAuthors {
       }
       case ZONE_FILE -> Channel.FILE;
       case PRIMARY_SERVER -> Channel.TRANSFER;
+      case DELEGATION -> Channel.REVERT;
       case MOVE, CATALOG, SIGNER, DERIVATION, RECOVERY, RESTORE -> Channel.CLUSTER;
     };
   }

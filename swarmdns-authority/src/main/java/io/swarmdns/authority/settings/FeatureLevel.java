@@ -142,6 +142,9 @@ public final class FeatureLevel {
   /// states.
   public static final int WHOLE_PLANS = 13;
 
+  /// The cluster can maintain delegations, and records the lagging servers of a parent zone.
+  public static final int DELEGATIONS = 13;
+
   /// The highest feature level that this build supports.
   public static final int CURRENT = 13;
 

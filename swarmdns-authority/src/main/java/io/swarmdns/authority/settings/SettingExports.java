@@ -147,6 +147,12 @@ final class SettingExports {
     zone(setting, to).setProtection(setting.getZoneProtection());
   }
 
+  static void delegation(Setting setting, Declarations.Builder to) {
+    if (!setting.getDelegation().getChildDeleted()) {
+      zone(setting, to).setDelegate(true);
+    }
+  }
+
   static void ignored(Setting setting, Declarations.Builder to) {
     zone(setting, to).addAllIgnore(setting.getIgnoredRecords().getPatternsList());
   }

@@ -177,6 +177,19 @@ public final class SettingKinds {
                   called("zone"),
                   _ -> AccessRole.RESTRICTS,
                   AccessWidening.NEVER);
+      // The setting of a deleted zone stays until its records have been removed from the parent
+      // zone.
+      case DELEGATION ->
+          new SettingKind(Restore.AS_SAVED, FeatureLevel.DELEGATIONS)
+              .named(SettingKinds::isZone)
+              .ownedBy(SettingKey::getName, Lifetime.RETAINED)
+              .affects(Effect.EDITS)
+              .audit(SettingTexts::delegation, "zone %s has no managed delegation any longer")
+              .exported(
+                  SettingExports::delegation,
+                  called("zone"),
+                  _ -> AccessRole.USED_BY_ZONES,
+                  AccessWidening.NEVER);
       case BACKUP_RECIPIENT ->
           new SettingKind(Restore.REVOCABLE, FeatureLevel.FIRST)
               .audit("recipient %s of backups added", "recipient %s of backups removed")

@@ -113,6 +113,13 @@ final class SettingTexts {
             .orElse(" made");
   }
 
+  static String delegation(Optional<Setting> before, Setting now) {
+    var parent = now.getDelegation().getParent();
+    boolean isKnown =
+        before.filter(it -> it.getDelegation().getParent().equals(parent)).isPresent();
+    return isKnown ? "" : zone(now, "has a managed delegation in " + parent);
+  }
+
   static String signed(Optional<Setting> before, Setting setting) {
     var name = name(setting);
     var now = setting.getSignedZone();

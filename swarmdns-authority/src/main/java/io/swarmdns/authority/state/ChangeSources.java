@@ -39,7 +39,7 @@ public final class ChangeSources {
   /// Returns whether the cluster made a change without a request for it.
   public static boolean isByCluster(HistoryRecord change) {
     return switch (of(change)) {
-      case SIGNER, DERIVATION, MOVE, RESTORE, RECOVERY -> true;
+      case SIGNER, DERIVATION, DELEGATION, MOVE, RESTORE, RECOVERY -> true;
       case CLIENT, UNDELETE, ZONE_FILE, PRIMARY_SERVER, CATALOG, SOURCE_UNSPECIFIED, UNRECOGNIZED ->
           change.getAutomatic() || isChallenge(change);
     };

@@ -2,6 +2,7 @@ package io.swarmdns.authority.state;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.swarmdns.authority.settings.DelegationSettings;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.SettingReferences;
 import io.swarmdns.authority.settings.Settings;
@@ -433,7 +434,11 @@ public final class GroupState extends GroupContents implements LogStateMachine {
     var rejection = SettingsValidator.rejection(settings, change);
     if (rejection.isEmpty() && entry.getFormat() >= FeatureLevel.ONE_LIFE_CYCLE) {
       var references = new SettingReferences(settings);
-      rejection = references.violation(change).or(() -> references.sharedSecret(change));
+      rejection =
+          references
+              .violation(change)
+              .or(() -> references.sharedSecret(change))
+              .or(() -> new DelegationSettings(settings).violation(change));
     }
     ApplyResult result;
     if (rejection.isPresent()) {

@@ -156,6 +156,7 @@ final class HistoryModel {
           LAST_GRANT,
           RESERVED_ZONE,
           IGNORED_RECORDS,
+          DELEGATION,
           LOST_GROUP,
           GRANT,
           SECONDARY,
