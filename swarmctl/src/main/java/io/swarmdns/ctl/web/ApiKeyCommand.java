@@ -189,8 +189,8 @@ public final class ApiKeyCommand extends CommandGroup {
         paramLabel = "NAME",
         split = ",",
         description =
-            "Restrict the key to the _acme-challenge TXT record of this name,"
-                + " for ACME DNS-01 validation of the name and its wildcard.")
+            "Restrict the key to the _acme-challenge TXT records of this name, for ACME dns-01"
+                + " and dns-account-01 validation of the name and its wildcard.")
     private List<String> acmeNames = new ArrayList<>();
 
     @Option(
