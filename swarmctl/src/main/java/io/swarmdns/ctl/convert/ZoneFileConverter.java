@@ -13,6 +13,7 @@ import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SteeringDefinitions;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
@@ -87,8 +88,8 @@ public final class ZoneFileConverter implements AutoCloseable {
     var view = viewOfName(path);
     if (!view.isEmpty() && !view.equalsIgnoreCase(ZoneOrigins.view(zone))) {
       throw CommandFailure.refused(
-          "%s belongs to view %s, so it cannot be loaded into %s; add --view %2$s, or serve its records to other clients with swarmctl zone import --change-view"
-              .formatted(path, view, zone));
+          "%s belongs to view %s, so it cannot be loaded into %s; add --view %s, or serve its records to other clients with swarmctl zone import --change-view"
+              .formatted(path, view, zone, ShellCommand.word(view)));
     }
   }
 

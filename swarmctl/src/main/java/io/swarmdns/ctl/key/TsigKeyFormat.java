@@ -3,6 +3,7 @@ package io.swarmdns.ctl.key;
 import com.google.protobuf.ByteString;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.proto.SharedKeyInfo;
+import io.swarmdns.system.ShellCommand;
 import java.util.Base64;
 import picocli.CommandLine.Option;
 
@@ -67,6 +68,7 @@ public enum TsigKeyFormat {
   /// Formats a key, including its secret.
   public String of(SharedKeyInfo key) {
     var name = key.getName().replaceFirst("\\.$", "");
-    return text.formatted(name, key.getAlgorithm(), base64(key.getSecret()));
+    return text.formatted(
+        this == pdns ? ShellCommand.word(name) : name, key.getAlgorithm(), base64(key.getSecret()));
   }
 }

@@ -1,5 +1,7 @@
 package io.swarmdns.ctl.migrate;
 
+import io.swarmdns.system.ShellCommand;
+
 /// A setting of the old server that the import cannot translate, and that could restrict access or
 /// change answers. The import skips the affected zones or grants, unless the operator passes
 /// `--ignore-setting` with the setting's name.
@@ -23,6 +25,7 @@ public record UnsupportedSetting(ConfigLocation place, String name, Effect effec
 
   /// Returns the reason for skipping a zone or grant, with the remedy.
   String message() {
-    return "%s %s; to import regardless, add --ignore-setting %1$s".formatted(name, reason);
+    return "%s %s; to import regardless, add --ignore-setting %s"
+        .formatted(name, reason, ShellCommand.word(name));
   }
 }

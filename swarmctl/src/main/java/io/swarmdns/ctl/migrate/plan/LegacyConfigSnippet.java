@@ -2,6 +2,7 @@ package io.swarmdns.ctl.migrate.plan;
 
 import io.swarmdns.ctl.migrate.LegacyServer.Software;
 import io.swarmdns.ctl.peer.NodeDnsAddress;
+import io.swarmdns.system.ShellCommand;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -79,7 +80,7 @@ record LegacyConfigSnippet(Software program, List<NodeDnsAddress> nodes, String 
     var transfer =
         key.isEmpty()
             ? "add-meta \"$zone\" ALLOW-AXFR-FROM " + joinNodes(" ", NodeDnsAddress::ip)
-            : "activate-tsig-key \"$zone\" " + key + " primary";
+            : "activate-tsig-key \"$zone\" " + ShellCommand.word(key) + " primary";
     return """
     for zone in $(pdnsutil list-all-zones); do
       pdnsutil %s
