@@ -75,10 +75,22 @@ public final class IdentityFile {
   ///
   /// @throws IOException if the text is not a valid identity file or the passphrase is wrong
   public static BackupIdentity read(String text, char[] passphrase) throws IOException {
-    List<String> lines = text.lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
-    if (lines.size() != 4 || !lines.getFirst().equals(FIRST_LINE)) {
+    // A copy from a password manager or an email can have other spaces and a wrapped last line.
+    List<String> lines =
+        text.replaceAll("\\h+", " ")
+            .lines()
+            .map(String::strip)
+            .filter(line -> !line.isEmpty())
+            .toList();
+    if (lines.isEmpty() || !lines.getFirst().equals(FIRST_LINE)) {
       throw new IOException(
-          "not a backup key file; use the .key file that swarmctl backup keygen created");
+          "not a backup key file: the first line is not "
+              + FIRST_LINE
+              + "; use the .key file that swarmctl backup keygen created");
+    }
+    if (lines.size() < 4) {
+      throw new IOException(
+          "the key file is incomplete: it has only " + lines.size() + " of 4 lines");
     }
     try {
       String[] cost = lines.get(1).split(" ", -1);
@@ -95,7 +107,7 @@ public final class IdentityFile {
             "the key file has invalid Argon2id parameters on line 2: " + lines.get(1));
       }
       byte[] salt = HexFormat.of().parseHex(lines.get(2));
-      byte[] sealed = Base64.getDecoder().decode(lines.get(3));
+      byte[] sealed = Base64.getDecoder().decode(String.join("", lines.subList(3, lines.size())));
       var cipher = Cipher.getInstance("AES/GCM/NoPadding");
       cipher.init(
           Cipher.DECRYPT_MODE,

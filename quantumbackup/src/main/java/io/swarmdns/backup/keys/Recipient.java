@@ -41,16 +41,23 @@ public final class Recipient {
     return new HPKE(HPKE.mode_base, HPKE.kem_X_WING, HPKE.kdf_HKDF_SHA256, HPKE.aead_AES_GCM256);
   }
 
-  /// Parses the format that [#toString] produces.
+  /// Parses the format that [#toString] produces. Ignores white space, because email programs wrap
+  /// the long line.
   ///
   /// @throws IllegalArgumentException if the text is not a valid recipient
   public static Recipient parse(String text) {
-    String line = text.strip();
+    String line = text.replaceAll("[\\h\\v]", "");
     if (!line.startsWith(PREFIX)) {
       throw new IllegalArgumentException("a recipient's public key must start with " + PREFIX);
     }
-    return new Recipient(
-        ByteString.copyFrom(Base64.getUrlDecoder().decode(line.substring(PREFIX.length()))));
+    try {
+      return new Recipient(
+          ByteString.copyFrom(Base64.getUrlDecoder().decode(line.substring(PREFIX.length()))));
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          "the public key is incomplete or has been modified; copy the original .pub file again",
+          e);
+    }
   }
 
   /// Returns this recipient with a name, which is stored next to each key that is wrapped for the

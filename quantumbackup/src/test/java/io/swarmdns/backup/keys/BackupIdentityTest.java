@@ -87,6 +87,30 @@ class BackupIdentityTest {
   }
 
   @Test
+  void keyFilesMayBeWrappedAndHaveOtherSpaces() throws IOException {
+    var passphrase = "correct horse".toCharArray();
+    var key = pasted(IdentityFile.write(alice, passphrase, random));
+    assertEquals(alice.recipient(), IdentityFile.read(key, passphrase).recipient());
+    assertEquals(alice.recipient(), Recipient.parse(pasted(alice.recipient() + "\n")));
+  }
+
+  private static String pasted(String text) {
+    return text.replaceAll(".{72}", "$0\n").replace(" ", " \t").replace("\n", "\u00a0\n");
+  }
+
+  @Test
+  void anIncompleteKeyFileIsRejectedWithTheReason() {
+    var key =
+        assertThrows(
+            IOException.class, () -> IdentityFile.read("swarmdns-identity-1\n", new char[0]));
+    assertEquals("the key file is incomplete: it has only 1 of 4 lines", key.getMessage());
+    var recipient =
+        assertThrows(
+            IllegalArgumentException.class, () -> Recipient.parse("swarmdns-recipient-1:A"));
+    assertTrue(String.valueOf(recipient.getMessage()).contains("copy the original .pub file"));
+  }
+
+  @Test
   void bothSignaturesOfAPointAreVerified() {
     var signed = signer.sign(Kind.POINT, new byte[] {3});
     var others = new PointSigner(ByteString.copyFromUtf8("swarm"), new byte[] {1, 2, 4});

@@ -15,6 +15,8 @@ import java.util.Locale;
 final class ChecksummedText {
   private static final String SUM = "sum";
   private static final int SUM_BYTES = 16;
+  private static final String COPY_ADVICE =
+      "; copy the original file again, as an attachment if you use email";
 
   private final List<Line> lines = new ArrayList<>();
 
@@ -39,7 +41,8 @@ final class ChecksummedText {
         continue;
       }
       if (colon < 0 || !sum.isEmpty()) {
-        throw new IllegalArgumentException("contains an unexpected line: " + shortened(line));
+        throw new IllegalArgumentException(
+            "contains an unexpected line: " + shortened(line) + COPY_ADVICE);
       }
       var name = line.substring(0, colon).strip();
       var value = line.substring(colon + 1).strip();
@@ -49,7 +52,9 @@ final class ChecksummedText {
         sheet.add(name, value);
       }
       if (sheet.lines.isEmpty() || !sheet.lines.getFirst().name().equals(kind)) {
-        throw new IllegalArgumentException("is not a " + kind.replace('-', ' '));
+        throw new IllegalArgumentException(
+            "is not a %s: it begins with '%s' instead of '%s:'"
+                .formatted(kind.replace('-', ' '), shortened(line), kind));
       }
     }
     if (sheet.lines.isEmpty()) {

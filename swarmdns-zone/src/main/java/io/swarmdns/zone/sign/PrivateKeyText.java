@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 public final class PrivateKeyText {
   private static final String PEM_BEGIN = "-----BEGIN PRIVATE KEY-----";
   private static final String PEM_END = "-----END PRIVATE KEY-----";
-  private static final Pattern ALGORITHM = Pattern.compile("(?im)^Algorithm: *(\\d{1,3})");
+  private static final Pattern ALGORITHM = Pattern.compile("(?im)^\\h*Algorithm:\\h*(\\d{1,3})");
 
   private final String name;
   private final Map<String, String> fields = new HashMap<>();
@@ -45,7 +45,8 @@ public final class PrivateKeyText {
       return decoded(name, text.substring(begin + PEM_BEGIN.length(), end));
     }
     var key = new PrivateKeyText(name);
-    text.lines().forEach(key::line);
+    // Text that was copied from a terminal or a web page can have tabs and no-break spaces.
+    text.replaceAll("\\h", " ").lines().forEach(key::line);
     return key.privateKey().getEncoded();
   }
 

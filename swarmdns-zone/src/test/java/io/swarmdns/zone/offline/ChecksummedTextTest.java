@@ -11,6 +11,18 @@ class ChecksummedTextTest {
     var failure =
         assertThrows(
             IllegalArgumentException.class, () -> ChecksummedText.parse("key-request", "sum: 00"));
-    assertEquals("is not a key request", failure.getMessage());
+    assertEquals(
+        "is not a key request: it begins with 'sum: 00' instead of 'key-request:'",
+        failure.getMessage());
+  }
+
+  @Test
+  void theRejectionOfAWrappedLineSuggestsAnAttachment() {
+    var failure =
+        assertThrows(
+            IllegalArgumentException.class, () -> ChecksummedText.parse("r", "r: 1\nkey: AA\nBB"));
+    assertEquals(
+        "contains an unexpected line: BB; copy the original file again, as an attachment if you use email",
+        failure.getMessage());
   }
 }

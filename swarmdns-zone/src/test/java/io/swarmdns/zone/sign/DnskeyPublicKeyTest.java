@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -35,5 +36,16 @@ class DnskeyPublicKeyTest {
     assertThrows(
         GeneralSecurityException.class,
         () -> DnskeyPublicKey.of(SigningAlgorithm.ECDSAP256SHA256, key));
+  }
+
+  @Test
+  void aKeyFileMayHaveTabsAndNoBreakSpaces() throws IOException, GeneralSecurityException {
+    var algorithm = SigningAlgorithm.ECDSAP256SHA256;
+    var text = BindPrivateKey.of(algorithm, algorithm.generate().getPrivate().getEncoded());
+    for (var space : List.of("\t", "\u00a0")) {
+      var pasted = text.replace(" ", space);
+      assertEquals(algorithm, PrivateKeyText.algorithm(pasted).orElseThrow());
+      assertArrayEquals(PrivateKeyText.read("key", text), PrivateKeyText.read("key", pasted));
+    }
   }
 }
