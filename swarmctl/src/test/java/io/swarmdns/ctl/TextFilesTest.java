@@ -4,13 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.ctl.command.ViewOption;
+import io.swarmdns.ctl.connect.ClientDefaults;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.yaml.SettingsFiles;
+import io.swarmdns.ctl.zone.ZoneFileArguments;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,5 +65,30 @@ class TextFilesTest {
     assertEquals(2, run.code());
     assertTrue(run.err().contains("changes:2: the line is not valid UTF-8"), run.err());
     assertEquals(List.of(), cluster.changesets);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SOCKET = /a b#1",
+        "socket = /a b#1  # checked",
+        "socket = \"/a b#1\"",
+        "socket='/a b#1' # 'checked'",
+        "\u00a0socket\u00a0=\u00a0/a b#1\u00a0"
+      })
+  void theConfigurationMayHaveCapitalsQuotesAndComments(String line) throws Exception {
+    var environment = Map.of("SWARMCTL_CONFIG", save("config", line + "\n", "UTF-8"));
+    var socket = ClientDefaults.read(environment, directory).of(ClientDefaults.Key.SOCKET);
+    assertEquals("/a b#1", socket.orElseThrow().value());
+  }
+
+  @Test
+  void theNameOfASteeringFileMayHaveCapitals() throws Exception {
+    var file = Path.of(save("steering.YAML", "pools: []\n", "UTF-8"));
+    for (var argument : List.of(file, directory)) {
+      var selection =
+          ZoneFileArguments.of(List.of(argument), ZoneFileArguments.SUFFIX, new ViewOption());
+      assertEquals(List.of(file), selection.steering());
+    }
   }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.proto.Operation;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -181,6 +182,27 @@ class ZoneImportCommandTest {
     var file = write("xn--bro-hoa.test.zone", "$ORIGIN b\u00fcro.test.\n" + APEX);
     assertEquals(0, cli.run("zone", "import", file).code());
     assertEquals(Set.of("xn--bro-hoa.test."), cluster.zones.keySet());
+  }
+
+  @Test
+  void aNonAsciiOriginNamesTheZone() throws IOException {
+    var file = write("export.txt", "$ORIGIN b\u00fcro.test.\n" + APEX);
+    assertEquals(0, cli.run("zone", "import", file).code());
+    assertEquals(Set.of("xn--bro-hoa.test."), cluster.zones.keySet());
+  }
+
+  @Test
+  void anOriginThatIsNotUtf8NamesNoZone() throws IOException {
+    var file = write("export.txt", "");
+    Files.writeString(
+        Path.of(file), "$ORIGIN b\u00fcro.test.\n" + APEX, StandardCharsets.ISO_8859_1);
+    assertTrue(cli.run("zone", "import", file).err().contains("cannot determine the zone"));
+  }
+
+  @Test
+  void theViewInAFileNameIsQuotedInTheSuggestedOption() throws IOException {
+    var run = cli.run("zone", "import", "a.test", write("a.test..$(x).zone", APEX));
+    assertTrue(run.err().contains("add --view '$(x)',"), run.err());
   }
 
   private void writeZoneDirectory() throws IOException {

@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// Default values for the global options, from environment variables or else from the `key = value`
-/// lines of a configuration file. Empty lines and lines that begin with `#` are ignored.
+/// lines of a configuration file. A value may be in quotes. A word that begins with `#` starts a
+/// comment.
 public final class ClientDefaults {
   /// The configuration keys. Each has a matching environment variable, such as `SWARMCTL_SERVER`
   /// for `server`.
@@ -41,6 +43,9 @@ public final class ClientDefaults {
 
   private static final String FILE_VARIABLE = "SWARMCTL_CONFIG";
   private static final long BYTES_MAX = 64 * 1024;
+
+  /// Matches a value in quotes, with an optional comment.
+  private static final Pattern QUOTED_VALUE = Pattern.compile("([\"'])(.*?)\\1(?:\\h+#.*)?");
 
   private final Map<String, String> environment;
   private final Map<Key, Value> fromFile;
@@ -87,7 +92,7 @@ public final class ClientDefaults {
   private static Map<Key, Value> parse(Path file, List<String> lines, Path home) {
     var found = new HashMap<Key, Value>();
     for (int i = 0; i < lines.size(); i++) {
-      String line = lines.get(i).strip();
+      String line = strip(lines.get(i));
       if (line.isEmpty() || line.startsWith("#")) {
         continue;
       }
@@ -96,8 +101,8 @@ public final class ClientDefaults {
       if (equals < 0) {
         throw CommandFailure.usage(origin + ": expected a line of the form key = value");
       }
-      Key key = key(line.substring(0, equals).strip(), origin);
-      String value = line.substring(equals + 1).strip();
+      Key key = key(strip(line.substring(0, equals)), origin);
+      String value = value(line.substring(equals + 1));
       if (value.startsWith("~/")) {
         value = home.resolve(value.substring(2)).toString();
       }
@@ -108,9 +113,19 @@ public final class ClientDefaults {
     return found;
   }
 
+  /// Also removes the no-break spaces of text that was copied from a web page.
+  private static String strip(String text) {
+    return text.replaceAll("^\\h+|\\h+$", "").strip();
+  }
+
+  private static String value(String text) {
+    var quoted = QUOTED_VALUE.matcher(strip(text));
+    return quoted.matches() ? quoted.group(2) : strip(text.replaceFirst("\\h#.*", ""));
+  }
+
   private static Key key(String name, String origin) {
     for (Key key : Key.values()) {
-      if (key.inFile().equals(name)) {
+      if (key.inFile().equalsIgnoreCase(name)) {
         return key;
       }
     }

@@ -34,7 +34,7 @@ public record SteeringFiles(ApplySteeringRequest request, List<Change> changes) 
       new SteeringFiles(ApplySteeringRequest.getDefaultInstance(), List.of());
 
   public static boolean isYaml(Path path) {
-    return path.toString().matches(".*\\.ya?ml");
+    return path.toString().matches("(?i).*\\.ya?ml");
   }
 
   /// Reads and validates the files, and prints the changes that they would make.

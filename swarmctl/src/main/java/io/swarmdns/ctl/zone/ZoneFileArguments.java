@@ -151,7 +151,7 @@ public final class ZoneFileArguments {
         search(root, path, depth + 1, found);
       } else if (SettingsFiles.isMarked(path)) {
         settings.add(path);
-      } else if (nameOf(path).equals(SteeringFiles.NAME) && Files.isRegularFile(path)) {
+      } else if (nameOf(path).equalsIgnoreCase(SteeringFiles.NAME) && Files.isRegularFile(path)) {
         steering.add(path);
       } else {
         var entry = skip(path);

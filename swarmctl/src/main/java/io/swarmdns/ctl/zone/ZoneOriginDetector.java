@@ -2,6 +2,7 @@ package io.swarmdns.ctl.zone;
 
 import io.swarmdns.convert.ImportSource;
 import io.swarmdns.ctl.typed.ZoneOrigins;
+import io.swarmdns.zone.input.InvalidInputException;
 import io.swarmdns.zone.input.NameInput;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -18,17 +19,17 @@ final class ZoneOriginDetector {
 
   private ZoneOriginDetector() {}
 
-  /// Returns the zone name, or empty if the file has no SOA record or does not specify its origin
-  /// in ASCII.
+  /// Returns the zone name, or empty if the file has no SOA record or does not specify a valid
+  /// origin.
   static Optional<String> of(ImportSource file) throws IOException {
     if (!file.isZoneFile()) {
       return Optional.empty();
     }
     String origin = "";
     String owner = "@";
-    // Latin-1 decodes any byte without error, and the names are ASCII.
+    // The reader substitutes U+FFFD for invalid bytes, which comments can contain.
     try (var text =
-        new BufferedReader(new InputStreamReader(file.open(), StandardCharsets.ISO_8859_1))) {
+        new BufferedReader(new InputStreamReader(file.open(), StandardCharsets.UTF_8))) {
       for (int i = 0; i < LINES_MAX; i++) {
         String line = text.readLine();
         if (line == null) {
@@ -42,12 +43,19 @@ final class ZoneOriginDetector {
         }
         if (hasSoa(words)) {
           String name = owner.equals("@") ? origin : within(owner, origin);
-          boolean isKnown = !name.isEmpty() && name.chars().allMatch(c -> c < 128);
-          return isKnown ? Optional.of(ZoneOrigins.absolute(name)) : Optional.empty();
+          return name.isEmpty() ? Optional.empty() : ascii(name);
         }
       }
     }
     return Optional.empty();
+  }
+
+  private static Optional<String> ascii(String name) {
+    try {
+      return Optional.of(ZoneOrigins.absolute(name));
+    } catch (InvalidInputException _) {
+      return Optional.empty(); // The import reports the invalid name with its line.
+    }
   }
 
   /// Returns whether the words of a line form an SOA record. The first word is the owner name, or
