@@ -29,9 +29,9 @@ record PrintedRecord(String owner, String type, String data) {
       A: 192.0.2.%d
       AAAA: 2001:db8::%d
       NS MD MF CNAME MB MG MR PTR NSAP-PTR DNAME ALIAS: %n
-      SOA: %n %m %d 2 3 4 5
-      MINFO TALINK: %n %n
-      RP: %m %n
+      SOA: %n %n %d 2 3 4 5
+      MINFO TALINK RP: %n %n
+      RP: jo\\@%n %n
       MX AFSDB RT KX LP: %d %n
       TXT SPF NINFO AVC RESINFO WALLET CLA: %t
       HINFO ISDN: %s %s
@@ -67,6 +67,8 @@ record PrintedRecord(String owner, String type, String data) {
       EUI64: 00-00-5e-ef-10-00-00-01
       URI: %d %d "https://example.org/a;b(c)'d#e"
       CAA: 0 tag %s
+      CAA: 0 iodef %s
+      CAA: 0 iodef "jo%d@example.org"
       AMTRELAY: %d 1 3 %n
       POOL STEER: site%d
       LUA: TXT "pickrandom({'a b', 'c;d'}) .. '%d'"
@@ -78,7 +80,7 @@ record PrintedRecord(String owner, String type, String data) {
           "a", "Z", "1", " ", " ", "\"", "'", "\\", ";", "(", ")", "#", "@", "$", ".", "-", "--ttl",
           "v=", "=", " TXT ", " IN ", "\t", "\u00fc");
 
-  /// Returns one random record of every type that a zone can contain.
+  /// Returns at least one random record of every type that a zone can contain.
   static List<PrintedRecord> ofEveryType(Random random) throws TextRefused {
     var records = new ArrayList<PrintedRecord>();
     for (var line : TEMPLATES.lines().toList()) {
@@ -100,7 +102,6 @@ record PrintedRecord(String owner, String type, String data) {
   private static String field(String placeholder, Random random) {
     return switch (placeholder) {
       case "%n" -> name(random);
-      case "%m" -> name(random).replace("\\064", "a"); // A mailbox with an @ is converted.
       case "%s" -> string(random);
       case "%t" ->
           Stream.generate(() -> string(random))

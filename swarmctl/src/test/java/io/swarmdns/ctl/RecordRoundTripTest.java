@@ -158,6 +158,8 @@ class RecordRoundTripTest {
           CAA 0 issue ; --ttl 5m                    | 0 issue ";"
           CAA 0 issue ca.example ; comment          | 0 issue ca.example
           CAA "0 issue \\"a\\"" "0 issue \\"b\\""   | 0 issue "a",0 issue "b"
+          CAA 0 iodef jo@a.test                     | 0 iodef mailto:jo@a.test
+          CAA '0 iodef "jo@a.test"'                 | 0 iodef "jo@a.test"
           MX "10 a" "20 b"                          | 10 a,20 b
           A 192.0.2.1 192.0.2.2                     | 192.0.2.1,192.0.2.2
           """)

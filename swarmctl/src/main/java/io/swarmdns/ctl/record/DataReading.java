@@ -69,6 +69,14 @@ record DataReading(List<String> arguments, List<String> alternative, String warn
     // If the first word has spaces, each word is a whole record.
     boolean areRecords = words.getFirst().value().contains(" ");
     var arguments = words.stream().map(areRecords ? Word::value : DataReading::field).toList();
+    if (type.equalsIgnoreCase("CAA")
+        && words.getLast().isString()
+        && RdataInput.lacksScheme(arguments)) {
+      var warning =
+          "mailto: is added to the iodef address; to confirm that, add it to the line; to keep the value unchanged, write: ( %s )"
+              .formatted(record);
+      return new DataReading(arguments, List.of(), warning);
+    }
     boolean isDoubtful = words.stream().anyMatch(DataReading::hasNestedQuotes);
     return new DataReading(arguments, List.of(), isDoubtful ? nestedQuotesWarning(record) : "");
   }

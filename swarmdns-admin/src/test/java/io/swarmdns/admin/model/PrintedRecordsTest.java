@@ -20,6 +20,7 @@ class PrintedRecordsTest extends SettingsFilesFixture {
       t6 300 LOC 52 22 23.5 N 4 53 32 W -2m
       t7 300 NINFO "a b" "c"
       t8 300 CAA 0 issue ";"
+      t9 300 RP jo\\@example.net. .
       """;
 
   private String batch(List<String> lines, String verb) throws Exception {

@@ -83,6 +83,9 @@ public record RdataInput(NameInput names, String owner, String type) {
   private static final Pattern TOKEN =
       Pattern.compile("(?:[^\\s;()\"\\\\]++|\\\\.)++|[\\w-]+=\".*\"");
 
+  /// Matches an absolute name in which every `@` is escaped.
+  private static final Pattern PRINTED_NAME = Pattern.compile("(?:[^@\"\\\\]++|\\\\.)++(?<=\\.)");
+
   public RdataInput {
     type = type.toUpperCase(Locale.ROOT);
   }
@@ -182,12 +185,18 @@ public record RdataInput(NameInput names, String owner, String type) {
   /// Adds `mailto:` to a bare email address in a CAA iodef record, which requires a URL (RFC 8659
   /// §4.4).
   private static List<String> withScheme(List<String> caa) {
-    boolean isAddress =
-        caa.size() == 3
-            && caa.get(1).equalsIgnoreCase("iodef")
-            && caa.get(2).indexOf('@') > 0
-            && caa.get(2).indexOf(':') < 0;
-    return isAddress ? List.of(caa.get(0), caa.get(1), "mailto:" + caa.get(2)) : caa;
+    return lacksScheme(caa) ? List.of(caa.get(0), caa.get(1), "mailto:" + caa.get(2)) : caa;
+  }
+
+  /// Returns whether the fields of a CAA record end in a bare email address, to which [#data] adds
+  /// `mailto:`. A quoted value is in zone file syntax, and stays unchanged.
+  @Internal
+  public static boolean lacksScheme(List<String> caa) {
+    return caa.size() == 3
+        && caa.get(1).equalsIgnoreCase("iodef")
+        && caa.get(2).indexOf('@') > 0
+        && caa.get(2).indexOf(':') < 0
+        && !RdataTokenizer.isQuoted(caa.get(2));
   }
 
   private String record(String argument) {
@@ -269,9 +278,15 @@ public record RdataInput(NameInput names, String owner, String type) {
     }
     Integer mailbox = MAILBOX_FIELDS.get(type);
     if (mailbox != null && mailbox < fields.size()) {
-      fields.set(mailbox, names.mailbox(fields.get(mailbox)));
+      fields.set(mailbox, mailbox(fields.get(mailbox)));
     }
     return String.join(" ", fields);
+  }
+
+  /// Converts an email address, but keeps a name as it is printed, so that a record with a mistaken
+  /// `@` in its mailbox can be deleted or copied.
+  private String mailbox(String field) {
+    return PRINTED_NAME.matcher(field).matches() ? names.target(field) : names.mailbox(field);
   }
 
   /// Removes the owner name, TTL, class and type if the user pasted a whole record.

@@ -252,7 +252,7 @@ class RdataInputTest {
         List.of(
             "jo.doe@example.net.",
             "jo\\.doe@example.net",
-            "jo.doe\\@example.net.",
+            "jo.doe\\@example.net",
             "jo.doe\\064example.net",
             "<jo.doe@example.net>",
             "\"jo.doe@example.net\"",
@@ -263,6 +263,18 @@ class RdataInputTest {
           typed);
     }
     assertRejected("email address", () -> names.mailbox("Jo Doe <jo@example.net>"));
+  }
+
+  @Test
+  void aPrintedMailboxWithAnAtSignIsKeptInRecordDataButNotAsAContact() {
+    var soa = "ns1 jo\\@example.net. 1 2 3 4 5";
+    assertEquals(List.of(soa), data("@", "SOA", soa));
+    assertEquals("jo.example.net.", names.mailbox("jo\\@example.net."));
+  }
+
+  @Test
+  void aQuotedIodefValueIsKept() {
+    assertEquals(List.of("0 iodef \"jo@a.test\""), data("@", "CAA", "0", "iodef", "\"jo@a.test\""));
   }
 
   @Test
