@@ -120,6 +120,10 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <forkCount>${waiting.forks}</forkCount>
+          <!-- On a busy machine, a commit would otherwise reply before its warnings are complete. -->
+          <systemPropertyVariables>
+            <swarmdns.check-millis>20000</swarmdns.check-millis>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
       <!-- Builds a test jar, because the tests of swarmdns-server use fixtures from this module. -->

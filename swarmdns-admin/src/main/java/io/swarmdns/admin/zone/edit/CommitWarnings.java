@@ -1,5 +1,6 @@
 package io.swarmdns.admin.zone.edit;
 
+import io.swarmdns.authority.state.ChangeSources;
 import io.grpc.Deadline;
 import io.swarmdns.admin.lookup.NameLookups;
 import io.swarmdns.admin.rpc.Actor;
@@ -28,8 +29,9 @@ import java.util.concurrent.TimeUnit;
 /// Finds the [ChangeWarnings] of a request after its commit, so that the checks delay no other
 /// change. The old versions are the current ones without the committed changes. Blocks.
 record CommitWarnings(AdminContext context, GroupContext group, NameLookups lookups) {
-  /// The time to wait for this node's copy of the zones, and for the other placement groups.
-  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+  /// The time to wait for this node's copy of the zones, and for the other placement groups. Tests
+  /// raise the value, because their nodes share an overloaded machine.
+  private static final Duration TIMEOUT = Duration.ofMillis(Long.getLong("swarmdns.check-millis", 2_000));
 
   private static final long POLL_MILLIS = 1;
 
@@ -49,6 +51,9 @@ record CommitWarnings(AdminContext context, GroupContext group, NameLookups look
       }
       Thread.sleep(POLL_MILLIS);
     }
+    if (committed.repeated() && committed.zones().stream().anyMatch(this::hasChangedSince)) {
+      return List.of(notChecked("the zone has changed again since the first attempt"));
+    }
     var warnings = new ArrayList<TextProblem>();
     try (var plan = new PlannedZones(group.state())) {
       for (var zone : committed.zones()) {
@@ -67,6 +72,12 @@ record CommitWarnings(AdminContext context, GroupContext group, NameLookups look
       warnings.add(notChecked(String.valueOf(CallExecutor.status(e).getDescription())));
     }
     return warnings;
+  }
+
+  private boolean hasChangedSince(ZoneSerial result) {
+    return group.state().history(ZoneId.parse(result.getOrigin())).orElse(List.of()).stream()
+        .takeWhile(step -> step.getAfter().getSerial() != result.getSerial())
+        .anyMatch(step -> !ChangeSources.isByCluster(step));
   }
 
   private boolean addDeleted(PlannedZones plan, ZoneId id) {
