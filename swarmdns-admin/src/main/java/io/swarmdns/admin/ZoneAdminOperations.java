@@ -1,5 +1,6 @@
 package io.swarmdns.admin;
 
+import io.swarmdns.admin.zone.DelegationHandler;
 import static io.swarmdns.admin.rpc.Permission.EDIT;
 import static io.swarmdns.admin.rpc.Permission.MANAGE;
 import static io.swarmdns.admin.rpc.Permission.PREVIEW;
@@ -142,6 +143,12 @@ record ZoneAdminOperations(
         .catchUpIf(request -> !request.getCheckOnly())
         .http("POST zones/{zone}/make-private?private=true", "Makes a zone private")
         .http("POST zones/{zone}/make-public?private=false", "Makes a zone public");
+    var delegations = new DelegationHandler(context);
+    rows.unary(AdminGrpc.getChangeDelegationMethod(), EDIT, delegations::change)
+        .routeByGroup((_, request) -> delegations.group(request))
+        .catchUpIf(_ -> true)
+        .http("PUT zones/{zone}/delegation?delegate=true&dry_run", "Has the cluster maintain a zone's NS, glue and DS records in its parent zone")
+        .http("DELETE zones/{zone}/delegation?delegate=false&dry_run", "Turns the records of a managed delegation into ordinary records");
     rows.unary(AdminGrpc.getChangeMetadataMethod(), EDIT, new MetadataHandler(context)::change)
         .httpAt("PUT zones/{zone}/metadata/{kind}");
 

@@ -1,5 +1,8 @@
 package io.swarmdns.admin;
 
+import io.swarmdns.authority.dnssec.DnskeyCheck;
+import java.util.Map;
+import io.swarmdns.authority.dnssec.ParentSides;
 import static io.swarmdns.admin.AdminRequests.assertCommitted;
 import static io.swarmdns.admin.AdminRequests.createZone;
 import static io.swarmdns.admin.AdminRequests.edit;
@@ -101,7 +104,7 @@ class SignatureRenewalTest {
     var jobs = node.jobContext(new JobScheduler(timer, workers));
     var client = new DnsClient(TransferLimits.DEFAULT, parent, context.clock(), context.random());
     var parents =
-        new ParentZones(jobs.locator(), jobs::heldGroup, List::of, new RRsetClient(client));
+        new ParentZones(new ParentSides(jobs.locator(), jobs::heldGroup, _ -> List.of(), new DnskeyCheck(jobs::cluster, Map::of, new RRsetClient(client))));
     new SigningScheduler(jobs, signer, node.zoneKeys, parents, node.components.nameServers())
         .start();
   }

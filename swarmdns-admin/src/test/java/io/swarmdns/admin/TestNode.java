@@ -1,5 +1,7 @@
 package io.swarmdns.admin;
 
+import io.swarmdns.authority.dnssec.ParentSides;
+import io.swarmdns.authority.delegation.ZoneCutService;
 import com.google.protobuf.ByteString;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
@@ -284,13 +286,13 @@ public final class TestNode implements AutoCloseable {
             this::remoteGroups,
             node -> Optional.ofNullable(gossip.get(node)),
             zoneKeys,
-            new ParentZones(
+            new ParentZones(new ParentSides(
                 new ZoneLocator(state::settings, store),
                 zone ->
                     Optional.ofNullable(groups.get(state.settings().placedZone(zone).getGroup()))
                         .map(group -> group.context),
-                List::of,
-                rrsets),
+                this::remoteGroups,
+                new DnskeyCheck(state::settings, Map::of, rrsets))),
             new LocalNodeInfo(
                 Optional::empty,
                 Map::of,
@@ -353,6 +355,7 @@ public final class TestNode implements AutoCloseable {
             _ -> List.of(),
             new DnskeyCheck(state::settings, Map::of, rrsets));
     service = new AdminService(context, components);
+ peerServices.addService(new ZoneCutService(() -> Optional.of(context.parents())));
     var loopback = InetAddress.getLoopbackAddress();
     var address = InProcessServerBuilder.generateName();
     ServerBuilder<?> builder =

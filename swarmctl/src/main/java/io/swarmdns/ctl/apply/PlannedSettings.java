@@ -23,6 +23,9 @@ public final class PlannedSettings {
   private final Map<String, DeclaredZone> zones = new HashMap<>();
   private final Map<String, List<String>> steeringRecords = new HashMap<>();
 
+  /// The declared delegations, by the closest zone above them that the files know.
+  private final Map<String, Map<String, Boolean>> delegations = new HashMap<>();
+
   PlannedSettings(ApplySettingsRequest request, Set<String> zoneFiles) {
     all = request.getSettings();
     prunesZones =
@@ -30,7 +33,8 @@ public final class PlannedSettings {
             || (request.getPruneScope() && all.getManagesCount() > 0);
     zoneFiles.forEach(zone -> zones.put(canonical(zone), DeclaredZone.getDefaultInstance()));
     all.getZonesList().forEach(zone -> zones.put(canonical(zone.getName()), zone));
-    all.getPoolsList()
+    zones.forEach(this::addDelegation);
+ all.getPoolsList()
         .forEach(each -> addRecord(each.getPool().getZone(), "POOL " + each.getPool().getName()));
     all.getPoliciesList()
         .forEach(
@@ -44,6 +48,26 @@ public final class PlannedSettings {
     } catch (TextRefused _) {
       return zone;
     }
+  }
+
+  private void addDelegation(String child, DeclaredZone declared) {
+    if (declared.hasDelegate()) {
+      upwards(ZoneOrigins.origin(child)).stream()
+          .skip(1)
+          .map(name -> ZoneOrigins.inView(name, ZoneOrigins.view(child)))
+          .filter(zones::containsKey)
+          .findFirst()
+          .ifPresent(parent -> delegations.computeIfAbsent(parent, _ -> new HashMap<>()).put(child, declared.getDelegate()));
+    }
+  }
+
+  /// Returns a name and the names above it, without the root.
+  private static List<String> upwards(String origin) {
+    var names = new ArrayList<String>();
+    for (var name = origin; !name.isEmpty(); name = name.contains(".") ? name.substring(name.indexOf('.') + 1) : "") {
+      names.add(name);
+    }
+    return names;
   }
 
   private void addRecord(String zone, String record) {
@@ -60,7 +84,8 @@ public final class PlannedSettings {
     var view = ZoneOrigins.view(zone);
     var declared = declared(zone);
     header.setOmitsUpdates(true).setPlannedGuards(guards(origin, view));
-    if (declared.hasPrivate()) {
+    header.putAllPlannedDelegations(delegations.getOrDefault(zone, Map.of()));
+ if (declared.hasPrivate()) {
       header.setPlannedPrivate(declared.getPrivate()).setPrivate(declared.getPrivate());
     }
     if (prunesZones || declared.getIgnoreCount() > 0) {
@@ -83,10 +108,8 @@ public final class PlannedSettings {
     if (all.getZoneDefaults().hasProtect()) {
       guards.setProtectByDefault(all.getZoneDefaults().getProtect());
     }
-    for (var name = origin;
-        !name.isEmpty();
-        name = name.contains(".") ? name.substring(name.indexOf('.') + 1) : "") {
-      for (var id :
+    for (var name : upwards(origin)) {
+ for (var id :
           view.isEmpty() ? List.of(name) : List.of(name, ZoneOrigins.inView(name, view))) {
         if (zones.containsKey(id)) {
           guards.addZonesBuilder().setName(id).setProtection(declared(id).getProtection());

@@ -88,12 +88,20 @@ public final class EditOptions {
   /// @param reason the rest of each message, after the option's name
   /// @return the warnings
   public List<String> checkUnsupported(String reason) {
+    if (dryRun) {
+      throw CommandFailure.usage("--dry-run " + reason);
+    }
+    return checkUnsupportedExceptDryRun(reason);
+  }
+
+  /// Like [#checkUnsupported], for a command that has a preview.
+  public List<String> checkUnsupportedExceptDryRun(String reason) {
     var parsed = Objects.requireNonNull(command).commandLine().getParseResult();
     var warnings = new ArrayList<String>();
     for (var option : Objects.requireNonNull(self).options()) {
       var name = option.longestName();
-      if (parsed.hasMatchedOption(name)) {
-        if (List.of("--dry-run", "--if-serial", "--strict").contains(name)) {
+      if (parsed.hasMatchedOption(name) && !name.equals("--dry-run")) {
+        if (List.of("--if-serial", "--strict").contains(name)) {
           throw CommandFailure.usage(name + " " + reason);
         }
         warnings.add(name + " is ignored, because it " + reason);

@@ -1,5 +1,7 @@
 package io.swarmdns.ctl.zone;
 
+import io.swarmdns.proto.DelegationChange;
+import org.jspecify.annotations.Nullable;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ZoneArgument;
@@ -18,7 +20,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "set",
     description =
-        "Sets the TTLs or the contact of a zone, protects it, or makes it private or public.",
+        "Sets the TTLs or the contact of a zone, protects or delegates it, or makes it private or public.",
     footer = {
       "",
       "A protected zone refuses to remove an answer that was queried recently (in-use), and to delete more than 10 RRsets and 30 percent of the zone within ten minutes (mass-deletion).",
@@ -33,7 +35,8 @@ import picocli.CommandLine.Option;
       "  swarmctl zone set example.org --contact dns@example.org",
       "  swarmctl zone set example.org --protect --exempt-key dhcp",
       "  swarmctl zone set example.org --suspend mass-deletion --for 5m",
-      "  swarmctl zone set corp.example --private",
+      "  swarmctl zone set team.example.org --delegate",
+"  swarmctl zone set corp.example --private",
       "  swarmctl zone set corp.example --public"
     })
 final class ZoneSetCommand extends SwarmCommand {
@@ -45,6 +48,13 @@ final class ZoneSetCommand extends SwarmCommand {
   @Option(names = "--public", description = "Answer all clients.")
   private boolean isPublic;
 
+  @Option(
+      names = "--delegate",
+      negatable = true,
+      description =
+          "Keep the NS, glue and DS records in the parent zone, which must be in this cluster, equal to this zone's. After --no-delegate, they stay as ordinary records.")
+  private @Nullable Boolean delegate;
+
   @Mixin private ProtectionOptions protection = new ProtectionOptions();
   @Mixin private ZoneRecordOptions records = new ZoneRecordOptions();
   @Mixin private EditOptions edit = new EditOptions();
@@ -52,10 +62,10 @@ final class ZoneSetCommand extends SwarmCommand {
   @Override
   protected void checkArguments() {
     if (Collections.frequency(
-            List.of(isPrivate, isPublic, protection.areGiven(), records.areGiven()), true)
+            List.of(isPrivate, isPublic, delegate != null, protection.areGiven(), records.areGiven()), true)
         != 1) {
       throw CommandFailure.usage(
-          "specify either --private, --public, or --protect and its options, or any of --ttl, --negative-ttl and --contact; to change records, use swarmctl record set");
+          "specify either --private, --public, --delegate, or --protect and its options, or any of --ttl, --negative-ttl and --contact; to change records, use swarmctl record set");
     }
   }
 
@@ -64,6 +74,9 @@ final class ZoneSetCommand extends SwarmCommand {
     var id = zone.id();
     if (records.areGiven()) {
       return records.apply(session, edit, id);
+    }
+    if (delegate != null) {
+      return changeDelegation(session, DelegationChange.newBuilder().setDelegate(delegate));
     }
     edit.checkUnsupported("applies only to --ttl, --negative-ttl and --contact")
         .forEach(session::warn);
@@ -94,6 +107,20 @@ final class ZoneSetCommand extends SwarmCommand {
               + String.join(", ", reply.getSecondariesList()));
     }
     reply.getWarningsList().forEach(session::warn);
+    return ExitCode.DONE;
+  }
+
+  private ExitCode changeDelegation(CommandSession session, DelegationChange.Builder request) throws InterruptedException {
+    edit.checkUnsupportedExceptDryRun("does not apply to --delegate").forEach(session::warn);
+    var reply = new DelegationCall(session, zone.id()).run(request.setDryRun(edit.dryRun()));
+    session.printJson(json ->
+        json.field("origin", zone.id())
+            .field("delegate", request.getDelegate())
+            .field("parent", reply.getParent())
+            .field("changed", reply.getChanged())
+            .field("removed", reply.getRemovedList())
+            .field("added", reply.getAddedList())
+            .field("warnings", reply.getWarningsList()));
     return ExitCode.DONE;
   }
 }

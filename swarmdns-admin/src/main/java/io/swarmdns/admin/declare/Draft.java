@@ -69,7 +69,8 @@ final class Draft {
   enum Phase {
     BEFORE_IMPORTS,
     CREATE,
-    CONFIGURE,
+ DELEGATE,
+ CONFIGURE,
     PUBLISH,
     CLEAN_UP
   }

@@ -57,7 +57,8 @@ final class DraftExecution {
       return;
     }
     call(admin, Phase.CREATE);
-    call(admin, Phase.CONFIGURE);
+    call(admin, Phase.DELEGATE);
+ call(admin, Phase.CONFIGURE);
     call(admin, Phase.PUBLISH);
     endReservations();
     call(admin, Phase.CLEAN_UP);

@@ -102,7 +102,8 @@ final class ZoneDeclaration {
       changeMetadata();
     }
     new RecordRuleDeclaration(all, id, wanted, present).add();
-    new OmittedZoneSettings(all, id, wanted, present).report();
+    new DelegationDeclaration(all, id, wanted).add();
+ new OmittedZoneSettings(all, id, wanted, present).report();
   }
 
   private void reserve() {

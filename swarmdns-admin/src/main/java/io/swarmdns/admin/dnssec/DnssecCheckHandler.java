@@ -28,7 +28,7 @@ public record DnssecCheckHandler(AdminContext context, DnssecHandler signing) {
   /// Verifying this many RRsets takes a few seconds.
   private static final int VERIFIED_MAX = 5_000;
 
-  public SigningCheck check(CheckSigningRequest request) {
+  public SigningCheck check(CheckSigningRequest request) throws InterruptedException {
     var id = Arguments.zone(request.getOrigin());
     var reply = SigningCheck.newBuilder().setOrigin(id.toString());
     List<byte[]> entryKeys = List.of();
@@ -74,14 +74,14 @@ public record DnssecCheckHandler(AdminContext context, DnssecHandler signing) {
 
   /// Returns the DS RRset from the request, or else from each source that has answered.
   private List<List<byte[]>> dsRRsets(
-      ZoneId zone, CheckSigningRequest request, SigningCheck.Builder reply) {
-    if (request.getDsCount() > 0) {
+      ZoneId zone, CheckSigningRequest request, SigningCheck.Builder reply) throws InterruptedException {
+ if (request.getDsCount() > 0) {
       return List.of(DsRecordText.parse(zone.origin(), request.getDsList()));
     }
     var cluster = context.clusterSettings();
     var policy =
         cluster.signingPolicy(cluster.signedZone(zone).orElse(SignedZone.getDefaultInstance()));
-    var lookup = context.parents().ds(zone, policy.getParentsList());
+    var lookup = context.parents().publishedDs(zone, policy.getParentsList());
     reply.addAllWarnings(lookup.warnings());
     if (lookup.answers().isEmpty()) {
       reply.addWarnings(

@@ -166,10 +166,14 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
   /// keys or signatures that resolvers still need.
   ///
   /// @return a warning for each server of the parent zone that could not be queried
-  private List<String> requireConfirmable(ZoneId zone) {
+  private List<String> requireConfirmable(ZoneId zone) throws InterruptedException {
     var cluster = context.clusterSettings();
     var signed = cluster.signedZone(zone).orElseThrow(() -> notSignedFailure(zone));
-    var lookup = context.parents().ds(zone, cluster.signingPolicy(signed).getParentsList());
+    var lookup = context.parents().changedDs(new KnownDs(zone, signed), cluster.signingPolicy(signed).getParentsList());
+    if (lookup.lag().isPresent()) {
+      throw Arguments.failedPrecondition(
+          "cannot confirm the DS records: %s; repair or remove these servers".formatted(lookup.lag().get().text()));
+    }
     for (var answer : lookup.answers()) {
       var reason = new KnownDs(zone, signed).contradiction(answer.records());
       if (reason.isPresent()) {

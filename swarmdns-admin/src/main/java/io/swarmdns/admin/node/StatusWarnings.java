@@ -1,5 +1,6 @@
 package io.swarmdns.admin.node;
 
+import io.swarmdns.authority.delegation.DelegationRules;
 import io.swarmdns.admin.acme.CertificateSetting;
 import io.swarmdns.admin.dnssec.HsmReport;
 import io.swarmdns.admin.rpc.AdminContext;
@@ -63,7 +64,8 @@ record StatusWarnings(AdminContext context, Supplier<ClockSkew> clocks, IssuerHa
         .forEach(warnings::add);
     warnings.addAll(CatalogWarnings.problems(settings));
     warnings.addAll(new SigningReport(settings).problems(now));
-    context.parents().missingDelegations().limit(COUNT_MAX).forEach(warnings::add);
+    new DelegationRules(context.parents()).problems().limit(COUNT_MAX).forEach(warnings::add);
+ context.parents().missingDelegations().limit(COUNT_MAX).forEach(warnings::add);
     new ViewWarnings(context).all().limit(COUNT_MAX).forEach(warnings::add);
     return Stream.concat(limited(warnings).stream(), new SteeringWarnings(context).all()).toList();
   }

@@ -1,5 +1,7 @@
 package io.swarmdns.admin.zone;
 
+import io.swarmdns.authority.settings.DelegationSettings;
+import io.swarmdns.proto.SettingsChange;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -107,8 +109,14 @@ public record PrivacyHandler(AdminContext context, GroupHandlerRegistry groups) 
     if (refused.isPresent()) {
       throw SettingsWriter.failure(refused.get());
     }
-    if (group.state().isFromFile(zone)
-        && (request.getPrivate() || !context.clusterSettings().isPrivate(zone))) {
+    var change = SettingsChange.newBuilder();
+    var setting = ZonePrivacy.setting(zone);
+    new DelegationSettings(context.clusterSettings())
+        .violation((request.getPrivate() ? change.addSet(setting) : change.addRemove(setting.getKey())).build())
+        .ifPresent(reason -> {
+          throw Arguments.failedPrecondition(reason);
+        });
+    if (group.state().isFromFile(zone) && (request.getPrivate() || !context.clusterSettings().isPrivate(zone))) {
       throw Arguments.failedPrecondition(
           ("%s is stored only in a zone file, so its privacy cannot be changed;"
                   + " first detach the zone from its file with: swarmctl zone release %1$s")

@@ -1,5 +1,7 @@
 package io.swarmdns.admin.zone;
 
+import io.swarmdns.authority.settings.DelegationSettings;
+import io.swarmdns.proto.ManagedDelegation;
 import com.google.protobuf.ByteString;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
@@ -144,6 +146,7 @@ public record ZoneInfoHandler(AdminContext context, GroupContext group, ZoneInde
     AutomaticPtrs.sources(version).stream()
         .filter(source -> !AutomaticPtrs.accepts(version, source, settings.isPrivate(source)))
         .forEach(source -> info.addPtrWithheld(source.toString()));
+    new DelegationSettings(settings).of(zone).map(ManagedDelegation::getParent).filter(parent -> ZoneVisibility.ofCaller(context).test(ZoneId.parse(parent))).ifPresent(info::setDelegatedIn);
     var protection = Protection.of(settings, zone);
     if ((protection.isEnabled() || protection.own().getSerializedSize() > 0)
         && !state.isFromFile(zone)) {

@@ -1,5 +1,6 @@
 package io.swarmdns.admin.model;
 
+import io.swarmdns.authority.delegation.DelegationJob;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.ByteString;
@@ -131,7 +132,8 @@ final class ModelNode implements HealthView, AutoCloseable {
     aliases.start();
     node.aliases = Optional.of(aliases);
     new PtrJob(jobs, context.holderChannels()).start();
-    new SteeringJob(jobs, this).start();
+    new DelegationJob(jobs, context.parents()).start();
+ new SteeringJob(jobs, this).start();
     timedChanges = new TimedChangeJob(jobs, context.clock());
     timedChanges.start();
     new InheritedSerialJob(jobs, _ -> {}).start();

@@ -1,5 +1,7 @@
 package io.swarmdns.authority.dnssec;
 
+import io.swarmdns.proto.ParentSide.LaggingServer;
+import io.swarmdns.authority.client.RRsetClient.Result;
 import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.client.TransferFailed;
@@ -32,7 +34,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Checks which DNSKEY and CDS records a zone's name servers serve. Queries only the cluster's own
+/// Checks which DNSKEY, CDS and DS records a zone's name servers serve. Queries only the cluster's own
 /// nodes, the configured secondary servers and the configured servers of other signers. Blocks.
 ///
 /// @param nodes supplies the DNS addresses of the live nodes, by node name
@@ -132,7 +134,40 @@ public record DnskeyCheck(
           server.options().keyFor(zone.id()).flatMap(name -> TsigSharedKey.of(cluster.get(), name));
       questions.add(() -> query(server.address().toString(), server.address(), key, wanted));
     }
-    var all = new ArrayList<KeysAtServer>();
+    return concurrently(questions);
+  }
+
+  /// Returns the secondary servers of a parent zone that may serve another DS RRset for a child zone.
+  List<LaggingServer> withOtherDs(ZoneId parent, DomainName child, Result wanted)
+      throws InterruptedException {
+    var questions = new ArrayList<Callable<Optional<LaggingServer>>>();
+    for (var server : NotifySet.of(cluster.get()).of(parent)) {
+      var key = server.options().keyFor(parent).flatMap(name -> TsigSharedKey.of(cluster.get(), name));
+      questions.add(() -> withOtherDs(server.address(), key, parent.origin(), child, wanted));
+    }
+    return concurrently(questions).stream().flatMap(Optional::stream).toList();
+  }
+
+  /// As for a zone's own keys, an error proves that the server has no stale records, but silence
+  /// does not.
+  private Optional<LaggingServer> withOtherDs(
+      ServerAddress server, Optional<TsigSharedKey> key, DomainName parent, DomainName child, Result wanted) {
+    var lagging = LaggingServer.newBuilder().setServer(server.toString());
+    try {
+      if (client.query(server, key, parent, RrType.SOA).records().isEmpty()) {
+        return Optional.empty();
+      }
+      var ds = client.query(server, key, child, RrType.DS);
+      return isSame(ds.records(), wanted.records())
+          ? Optional.empty()
+          : Optional.of(lagging.setDs(ParentSides.message(ds.records(), ds.ttlSeconds())).build());
+    } catch (TransferFailed e) {
+      return e.isNoResponse() ? Optional.of(lagging.build()) : Optional.empty();
+    }
+  }
+
+  private static <T> List<T> concurrently(List<Callable<T>> questions) throws InterruptedException {
+    var all = new ArrayList<T>();
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (var answer : threads.invokeAll(questions)) {
         all.add(answer.get());
@@ -186,7 +221,7 @@ public record DnskeyCheck(
     return result.build();
   }
 
-  private static boolean isSame(List<byte[]> some, List<byte[]> others) {
+  static boolean isSame(List<byte[]> some, List<byte[]> others) {
     return some.size() == others.size() && some.stream().allMatch(one -> contains(others, one));
   }
 

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.dnssec;
 
+import java.util.stream.Stream;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.dnssec.keys.ZoneKeys;
 import io.swarmdns.authority.problem.Problem;
@@ -52,6 +53,27 @@ public record KnownDs(ZoneId id, SignedZone zone) {
     return zone.getParentDsCount() == 0
         ? zone.getParentKeysList().contains(ZoneKeys.tag(key))
         : zone.getParentDsList().stream().anyMatch(ds -> matches(ds.toByteArray(), key));
+  }
+
+  /// Returns the RDATA of the DS records that the parent should have, including those of other
+  /// signers (RFC 8901). Empty until one of the zone's own keys is ready.
+  public List<byte[]> required() {
+    var own = zone.getKeysList().stream().filter(ZoneKeys::needsDs).map(ZoneKeys::dnskeyRdata).toList();
+    if (own.isEmpty() || zone.getEnding()) {
+      return List.of();
+    }
+    var foreign = zone.getForeignKeysList().stream().map(ByteString::toByteArray).filter(KeyData::isEntryPoint);
+    return Stream.concat(own.stream(), foreign).map(key -> KeyData.delegation(id.origin(), key)).toList();
+  }
+
+  /// Whether a lookup has returned news. The absence of DS records is news only if some were known,
+  /// or if the removal of the signatures waits for it.
+  boolean differsFrom(List<byte[]> records) {
+    if (records.isEmpty()) {
+      return zone.getParentKeysCount() > 0 || (zone.getEnding() && zone.getParentMillis() == 0);
+    }
+    var known = zone.getParentDsList().stream().map(ByteString::toByteArray).toList();
+    return zone.getParentMillis() == 0 || !DnskeyCheck.isSame(records, known);
   }
 
   /// Returns the signing state with the given DS records as the known ones, for a check.

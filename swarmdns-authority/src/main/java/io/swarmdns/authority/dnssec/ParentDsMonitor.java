@@ -1,5 +1,6 @@
 package io.swarmdns.authority.dnssec;
 
+import io.swarmdns.proto.ParentLag;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.settings.FeatureLevel;
@@ -47,7 +48,7 @@ public final class ParentDsMonitor {
 
   /// Returns the signing state with the parent's current DS records. Returns `setting` itself if no
   /// lookup is due, or if the parent's servers fail or disagree. Blocks.
-  public SignedZone update(ZoneId zone, SignedZone setting, SigningPolicy policy) {
+  public SignedZone update(ZoneId zone, SignedZone setting, SigningPolicy policy) throws InterruptedException {
     boolean waits = KeyRollover.waitsForParent(setting) || !setting.getRefusal().isEmpty();
     var last = lastLookups.get(zone);
     int inputs = Objects.hash(setting.getKeysList(), policy.getParentsList());
@@ -57,17 +58,22 @@ public final class ParentDsMonitor {
         && last.time().plus(INTERVAL).isAfter(clock.monotonic().instant())) {
       return setting;
     }
-    var lookup = parents.ds(zone, policy.getParentsList());
-    var ds = lookup.agreed();
-    var next =
+    var known = new KnownDs(zone, setting);
+    var lookup = parents.changedDs(known, policy.getParentsList());
+    // A lagging server must not delay the warning that the committed records break the zone.
+    var broken =
+        lookup.lag().map(DsLookup.Lag::committed).filter(it -> known.with(it.records()).isBroken());
+    var ds = lookup.agreed().or(() -> broken);
+    var updated =
         ds.filter(found -> waits || isNews(setting, found))
             .map(found -> withDs(zone, setting, found, cluster.get(), clock.millis()))
             .orElse(setting);
+    var next = withLag(new KnownDs(zone, updated), lookup);
     if (waits && ds.isEmpty() && !lookup.failures().isEmpty()) {
       TaskMonitor.failRun(
           "cannot query the parent zone for DS records: " + lookup.failures().getFirst());
     }
-    var before = new KnownDs(zone, setting).warnings();
+    var before = known.warnings();
     new KnownDs(zone, next)
         .warnings().stream()
             .filter(each -> !before.contains(each))
@@ -86,6 +92,28 @@ public final class ParentDsMonitor {
       forget(zone); // The zone was deleted during the lookup.
     }
     return next;
+  }
+
+  /// Records the lagging servers of the parent zone, if nothing else delays the next step.
+  private SignedZone withLag(KnownDs known, DsLookup lookup) {
+    var zone = known.zone();
+    var lag =
+        lookup
+            .lag()
+            .filter(_ -> cluster.get().featureLevel() >= FeatureLevel.DELEGATIONS)
+            .filter(_ -> KeyRollover.waitsForParent(zone))
+            .filter(it -> known.contradiction(it.committed().records()).isEmpty());
+    if (lag.isEmpty()) {
+      return lookup.failures().isEmpty() ? zone.toBuilder().clearParentLag().build() : zone;
+    }
+    return zone.toBuilder()
+        .setParentLag(
+            ParentLag.newBuilder()
+                .setParent(lag.get().parent().toString())
+                .addAllServers(lag.get().servers())
+                .setSinceMillis(
+                    zone.hasParentLag() ? zone.getParentLag().getSinceMillis() : clock.millis()))
+        .build();
   }
 
   /// Forgets a zone that this node no longer signs.

@@ -1,5 +1,9 @@
 package io.swarmdns.authority.dnssec;
 
+import io.swarmdns.authority.settings.DelegationSettings;
+import io.swarmdns.proto.ParentSide.LaggingServer;
+import io.swarmdns.proto.ParentSide;
+import io.swarmdns.authority.settings.Settings;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.client.RRsetClient.Result;
@@ -36,95 +40,100 @@ import java.util.stream.Stream;
 /// Looks up a zone's DS records and delegation in its parent. The parent is either a zone of this
 /// cluster or is queried at the servers that the operator has named; no other server is ever
 /// queried.
-///
-/// @param heldGroup returns the placement group of a zone, if this node holds the group
-/// @param nodes supplies the DNS addresses of the live nodes, which answer for the other groups
-public record ParentZones(
-    ZoneLocator locator,
-    Function<ZoneId, Optional<GroupContext>> heldGroup,
-    Supplier<Collection<ServerAddress>> nodes,
-    RRsetClient client,
-    Predicate<ZoneId> isPrivate) {
-  public ParentZones(
-      ZoneLocator locator,
-      Function<ZoneId, Optional<GroupContext>> heldGroup,
-      Supplier<Collection<ServerAddress>> nodes,
-      RRsetClient client) {
-    this(locator, heldGroup, nodes, client, zone -> locator.settings().get().isPrivate(zone));
+public record ParentZones(ParentSides sides, Predicate<ZoneId> isPrivate) {
+  public ParentZones(ParentSides sides) {
+    this(sides, zone -> sides.locator().settings().get().isPrivate(zone));
   }
 
   /// Returns the lookups for a previewed zone, whose privacy the settings do not know yet.
   public ParentZones forProposed(ZoneVersion zone) {
-    return new ParentZones(
-        locator,
-        heldGroup,
-        nodes,
-        client,
-        id -> id.equals(zone.id()) ? zone.isPrivate() : isPrivate.test(id));
+    return new ParentZones(sides, id -> id.equals(zone.id()) ? zone.isPrivate() : isPrivate.test(id));
   }
 
-  /// The result of a DS lookup. Both lists are empty if there is no source for the DS records.
-  ///
-  /// @param answers the DS RRset according to each source
-  /// @param failures the reason for each source that gave no usable answer
-  public record Lookup(List<Result> answers, List<String> failures) {
-    /// Returns the DS RRset with the longest of its TTLs, if all sources have answered and agree.
-    public Optional<Result> agreed() {
-      long versions =
-          answers.stream()
-              .map(each ->
-                  each.records().stream().map(ByteString::copyFrom).collect(Collectors.toSet()))
-              .distinct()
-              .count();
-      return failures.isEmpty() && versions == 1
-          ? answers.stream().max(Comparator.comparingInt(Result::ttlSeconds))
-          : Optional.empty();
+  private ZoneLocator locator() {
+    return sides.locator();
+  }
+
+  private Settings settings() {
+    return locator().settings().get();
+  }
+
+  /// A parent zone of this cluster, and its data at the name of a child zone.
+  private record LocalParent(ZoneId zone, ParentSide side) {
+    boolean delegates() {
+      return side.getDelegates();
     }
 
-    /// Returns the failures as warnings for an operator.
-    public List<String> warnings() {
-      return failures.stream()
-          .map(each -> "could not check the parent zone's DS records: " + each)
-          .toList();
+    Result ds() {
+      return ParentSides.result(side.getDs());
     }
   }
 
-  /// The delegation of a child zone in the closest enclosing zone of this cluster.
+  /// Looks up the DS records of a zone, as far as they are committed. Blocks.
   ///
-  /// @param ds the child's DS RRset, which may be empty
-  private record LocalParent(ZoneId zone, boolean isSigned, boolean delegates, Result ds) {}
+  /// @param servers the addresses of the parent's name servers, or of resolvers
+  public DsLookup ds(ZoneId zone, List<String> servers) {
+    try {
+      var parent = enclosing(zone).map(id -> new LocalParent(id, sides.committed(id, zone)));
+      return lookUp(zone, parent, servers);
+    } catch (IllegalStateException e) {
+      return DsLookup.failed(String.valueOf(e.getMessage()));
+    }
+  }
 
-  /// Looks up the DS records of a zone. Blocks.
-  ///
+  /// Like [#ds], but also checks the holders and secondary servers of a parent in this cluster.
+  public DsLookup publishedDs(ZoneId zone, List<String> servers) throws InterruptedException {
+    var id = enclosing(zone);
+    try {
+      return id.isEmpty()
+          ? lookUp(zone, Optional.empty(), servers)
+          : lookUp(zone, Optional.of(new LocalParent(id.get(), sides.published(id.get(), zone))), servers);
+    } catch (IllegalStateException e) {
+      return DsLookup.failed(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /// Like [#publishedDs], but checks the servers only if the DS records are not the known ones. A
+  /// server that fails later, with the new records, therefore delays nothing.
+  public DsLookup changedDs(KnownDs known, List<String> servers) throws InterruptedException {
+    var lookup = ds(known.id(), servers);
+    boolean isChanged =
+        lookup.answers().stream().anyMatch(answer -> known.differsFrom(answer.records()));
+    return isChanged && enclosing(known.id()).isPresent() ? publishedDs(known.id(), servers) : lookup;
+  }
+
   /// A signed parent in this cluster is authoritative, so the named servers may then fail: a policy
   /// that lists the servers of a top-level domain also applies to zones further down. An unsigned
   /// zone in this cluster may be only a private copy of the parent, so named servers override it.
-  ///
-  /// @param servers the addresses of the parent's name servers, or of resolvers
-  public Lookup ds(ZoneId zone, List<String> servers) {
+  private DsLookup lookUp(ZoneId zone, Optional<LocalParent> enclosing, List<String> servers) {
     var local =
-        localParent(zone)
-            .filter(parent -> parent.delegates() && (parent.isSigned() || servers.isEmpty()));
+        enclosing
+            .filter(parent -> parent.delegates() && !parent.side().getBelowCut())
+            .filter(parent -> parent.side().getSigned() || servers.isEmpty());
     var answers = new ArrayList<>(local.map(LocalParent::ds).stream().toList());
     var failures = new ArrayList<String>();
-    for (var server :
-        servers.isEmpty()
-            ? nodeForRemoteParent(zone)
-            : servers.stream().map(ServerAddress::parse).toList()) {
+    for (var server : servers) {
       try {
-        answers.add((servers.isEmpty() ? client.forNodes() : client).query(server, zone.origin()));
+        answers.add(sides.servers().client().query(ServerAddress.parse(server), zone.origin()));
       } catch (TransferFailed e) {
         failures.add(String.valueOf(e.getMessage()));
       }
     }
-    return new Lookup(answers, local.isPresent() ? List.of() : failures);
+    if (local.isEmpty()) {
+      return new DsLookup(answers, failures, Optional.empty());
+    }
+    var lagging = local.get().side().getLaggingList();
+    lagging.stream()
+        .filter(LaggingServer::hasDs)
+        .forEach(server -> answers.add(ParentSides.result(server.getDs())));
+    var names = lagging.stream().map(LaggingServer::getServer).distinct().sorted().toList();
+    var lag = new DsLookup.Lag(local.get().zone(), local.get().ds(), names);
+    return new DsLookup(answers, List.of(), Optional.of(lag).filter(_ -> !names.isEmpty()));
   }
 
   /// Like [#ds], but only from a parent that this node holds. Does not block.
-  public Lookup heldDs(ZoneId zone) {
-    return new Lookup(
-        localParent(zone).filter(LocalParent::delegates).map(LocalParent::ds).stream().toList(),
-        List.of());
+  public DsLookup heldDs(ZoneId zone) {
+    return lookUp(zone, localParent(zone), List.of());
   }
 
   /// Names the parent zone instead of the registrar in the next step, if this node holds a parent
@@ -145,31 +154,11 @@ public record ParentZones(
         .orElse(status);
   }
 
-  /// Returns a node to query if the parent is in a placement group that this node does not hold.
-  private List<ServerAddress> nodeForRemoteParent(ZoneId zone) {
-    return enclosing(zone)
-            .filter(parent -> heldGroup.apply(parent).isEmpty() && answersEveryone(parent, zone))
-            .isPresent()
-        ? nodes.get().stream().limit(1).toList()
-        : List.of();
-  }
-
-  /// Whether no other zone can answer the DS query, whichever view and grants this node's address
-  /// has.
-  private boolean answersEveryone(ZoneId parent, ZoneId child) {
-    var settings = locator.settings().get();
-    var views = ViewSettings.views(settings);
-    var above = child.origin().parent().orElseThrow();
-    return !isInternal(parent)
-        && Stream.concat(
-                Stream.of(ZoneId.DEFAULT_VIEW), settings.views().stream().map(View::getName))
-            .flatMap(view -> views.closest(view, above, this::exists).stream())
-            .allMatch(parent::equals);
-  }
+  
 
   /// Returns the parent that the zone's clients see. Only a private zone can have a private parent.
-  private Optional<ZoneId> enclosing(ZoneId zone) {
-    var settings = locator.settings().get();
+  public Optional<ZoneId> enclosing(ZoneId zone) {
+ var settings = settings();
     Predicate<ZoneId> isVisible = id -> isPrivate.test(zone) || !isPrivate.test(id);
     return zone.origin()
         .parent()
@@ -178,55 +167,20 @@ public record ParentZones(
   }
 
   private boolean exists(ZoneId zone) {
-    return locator.groupOf(zone).isPresent();
+    return locator().groupOf(zone).isPresent();
   }
 
-  private boolean isInternal(ZoneId zone) {
-    return !zone.isInDefaultView() || isPrivate.test(zone);
-  }
-
-  /// Whether a delegation would reveal the child's name to clients that do not see the child.
-  private boolean reveals(ZoneId parent, ZoneId child) {
-    return !parent.view().equals(child.view())
-        || (isPrivate.test(child) && !isPrivate.test(parent));
+  /// See [DelegationSettings#reveals].
+  public boolean reveals(ZoneId parent, ZoneId child) {
+    return new DelegationSettings(settings()).reveals(parent, child, isPrivate);
   }
 
   /// Returns empty if this node holds no enclosing zone, or if that zone delegates a name between
   /// itself and the child to other servers.
   private Optional<LocalParent> localParent(ZoneId zone) {
-    var parentId = enclosing(zone);
-    var group = parentId.flatMap(heldGroup);
-    var lease = group.flatMap(each -> each.store().lease(parentId.orElseThrow()));
-    if (lease.isEmpty()) {
-      return Optional.empty();
-    }
-    try (var held = lease.get()) {
-      var parent = held.get();
-      var lookup = new OwnerLookup(group.orElseThrow().store().hasher());
-      if (zone.origin()
-          .upwards()
-          .skip(1)
-          .takeWhile(name -> !name.equals(parent.origin()))
-          .anyMatch(name -> isCut(lookup.find(parent, name)))) {
-        return Optional.empty();
-      }
-      long node = lookup.find(parent, zone.origin());
-      var rrsets = new NodeRRsets(parent.origin());
-      if (node != 0) {
-        rrsets.read(node);
-      }
-      var ds = rrsets.ofType(RrType.DS);
-      return Optional.of(
-          new LocalParent(
-              parent.id(),
-              parent.isSigned(),
-              isCut(node),
-              ds == null ? new Result(List.of(), 0) : new Result(ds.records(), ds.ttlSeconds())));
-    }
-  }
-
-  private static boolean isCut(long node) {
-    return node != 0 && OwnerNode.has(node, OwnerNode.CUT);
+    return enclosing(zone)
+        .flatMap(parent -> sides.held(parent, zone).map(side -> new LocalParent(parent, side)))
+        .filter(parent -> !parent.side().getBelowCut());
   }
 
   /// Returns a warning if the zone's parent is in this cluster, is signed or about to be signed,
@@ -236,7 +190,7 @@ public record ParentZones(
     return localParent(zone)
         .filter(parent -> !parent.delegates())
         .filter(parent ->
-            parent.isSigned() || locator.settings().get().signedZone(parent.zone()).isPresent())
+            parent.side().getSigned() || settings().signedZone(parent.zone()).isPresent())
         .map(parent ->
             new Problem(
                     ProblemKind.MISSING_DELEGATION,
@@ -247,20 +201,38 @@ public record ParentZones(
   }
 
   private Remedy remedy(ZoneId parent, ZoneId child) {
-    return reveals(parent, child)
-        ? Remedy.clause(
-            "configure a negative trust anchor (RFC 7646) for it in your resolvers, or delegate it in an overlay of the parent zone")
+    if (reveals(parent, child)) {
+      return Remedy.clause(
+          "configure a negative trust anchor (RFC 7646) for it in your resolvers, or delegate it in an overlay of the parent zone");
+    }
+    return settings().primarySource(parent).isPresent()
+        ? Remedy.clause("add its NS records on the primary server of the parent zone")
         : Remedy.clause(
-            "add its name servers with: ",
+            "run ",
+            ShellCommand.of("swarmctl zone set", child, "--delegate"),
+            ", or add its name servers with: ",
             ShellCommand.of("swarmctl record add", parent, child.origin(), "NS", "NAME-SERVER"));
+  }
+
+  /// Returns the zones that a signed zone of this node should delegate, but does not. The zone's
+  /// overlays count as the zone itself.
+  public Stream<ZoneId> undelegatedChildren(ZoneId parent) {
+    return below(parent)
+        .filter(zone ->
+            enclosing(zone).filter(above -> above.origin().equals(parent.origin())).isPresent()
+                && missingDelegation(zone).isPresent());
+  }
+
+  private Stream<ZoneId> below(ZoneId top) {
+    return children()
+        .filter(zone -> zone.origin().isAtOrBelow(top.origin()))
+        .filter(zone -> top.isInDefaultView() || zone.view().equals(top.view()));
   }
 
   /// Returns the warnings of [#missingDelegation] for the zones at or below a zone, in every view
   /// that may see that zone.
   public Stream<String> missingDelegations(ZoneId top) {
-    return children()
-        .filter(zone -> zone.origin().isAtOrBelow(top.origin()))
-        .filter(zone -> top.isInDefaultView() || zone.view().equals(top.view()))
+ return below(top)
         .flatMap(zone -> missingDelegation(zone).stream())
         .map(Problem::text);
   }
@@ -275,7 +247,7 @@ public record ParentZones(
             !zone.isInDefaultView()
                 || isEnclosed.computeIfAbsent(
                     zone.origin().parent().orElse(DomainName.ROOT),
-                    above -> locator.zoneOf(above).isPresent()))
+                    above -> locator().zoneOf(above).isPresent()))
         .flatMap(zone ->
             missingDelegation(zone)
                 .filter(_ -> enclosing(zone).filter(parent -> reveals(parent, zone)).isEmpty())
@@ -284,8 +256,7 @@ public record ParentZones(
 
   /// Omits a zone that shares its delegation with the default view's zone, such as an overlay.
   private Stream<ZoneId> children() {
-    return locator
-        .names()
+    return locator().names()
         .filter(zone -> zone.isInDefaultView() || !exists(ZoneId.of(zone.origin())));
   }
 }

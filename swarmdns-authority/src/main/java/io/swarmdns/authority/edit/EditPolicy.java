@@ -1,5 +1,6 @@
 package io.swarmdns.authority.edit;
 
+import io.swarmdns.proto.HistoryRecord.Source;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.GroupContents;
@@ -32,8 +33,8 @@ record EditPolicy(GroupContents state) {
       checkSteering(edit);
       PtrSourceChecks.check(state, edit);
       if (!(edit instanceof ZoneEditRequest.Privacy)) {
-        // Derived data is not part of the zone file that a zone may follow.
-        if (!(source instanceof EditSource.Automatic)) {
+        // Derived data and managed delegations are not part of the file that a zone may follow.
+        if (!(source instanceof EditSource.Automatic) && source.recorded() != Source.DELEGATION) {
           checkFileSource(source, edit);
         }
         checkPrimarySource(source, edit);

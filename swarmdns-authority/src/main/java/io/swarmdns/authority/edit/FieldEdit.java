@@ -1,5 +1,7 @@
 package io.swarmdns.authority.edit;
 
+import io.swarmdns.authority.settings.ManagedRRsets;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.ZoneFields;
 import io.swarmdns.zone.input.InvalidInputException;
@@ -44,11 +46,13 @@ public final class FieldEdit {
 
   private final ZoneVersion zone;
   private final ZoneFields fields;
-  private final DomainName contact;
+  private final ManagedRRsets managed;
+ private final DomainName contact;
   private int keptRRsets;
 
-  public FieldEdit(ZoneVersion zone, ZoneFields fields) throws ChangesetRefused {
-    this.zone = zone;
+  public FieldEdit(ZoneVersion zone, ZoneFields fields, Settings cluster) throws ChangesetRefused {
+ this.zone = zone;
+ managed = new ManagedRRsets(cluster, zone.id());
     this.fields = fields;
     if (fields.equals(ZoneFields.getDefaultInstance())) {
       throw new ChangesetRefused(
@@ -137,6 +141,7 @@ public final class FieldEdit {
   private boolean keepsTtl(DomainName owner, int type) {
     return RrType.isPseudo(type)
         || DynamicMarks.has(zone, owner, type)
+ || managed.contains(owner, type)
         || zone.notes().at(owner).containsKey(NoteKind.TIMED.on(type))
         || OverlayRules.isInherited(zone, owner, type);
   }

@@ -59,8 +59,8 @@ public final class GuardedAuthors {
       }
       case ZONE_FILE -> Channel.FILE;
       case PRIMARY_SERVER -> Channel.TRANSFER;
-      case DELEGATION -> Channel.REVERT;
-      case MOVE, CATALOG, SIGNER, DERIVATION, RECOVERY, RESTORE -> Channel.CLUSTER;
+      
+      case MOVE, CATALOG, SIGNER, DERIVATION, DELEGATION, RECOVERY, RESTORE -> Channel.CLUSTER;
     };
   }
 }

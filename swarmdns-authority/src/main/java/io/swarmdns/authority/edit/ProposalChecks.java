@@ -1,5 +1,10 @@
 package io.swarmdns.authority.edit;
 
+import io.swarmdns.authority.settings.ManagedRRsets;
+import java.util.Objects;
+import io.swarmdns.zone.text.RecordTypes;
+import io.swarmdns.proto.HistoryRecord.Source;
+import io.swarmdns.zone.store.ZoneResult;
 import com.google.protobuf.MessageLite;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ZoneMessages;
@@ -15,7 +20,37 @@ record ProposalChecks(GroupState state, int bodyBytesMax) {
   Optional<Refused> rejection(EditRequest request, Proposal proposal) {
     return new PrivacyRules(state)
         .rejection(request, proposal)
-        .or(new AliasChecks(state, request, proposal)::rejection);
+        .or(new AliasChecks(state, request, proposal)::rejection)
+        .or(() -> managedRejection(request, proposal));
+  }
+
+  /// Rejects a change of a managed delegation, which the cluster would revert.
+  private Optional<Refused> managedRejection(EditRequest request, Proposal proposal) {
+    var source = request.source().recorded();
+    if (source != Source.CLIENT && source != Source.ZONE_FILE) {
+      return Optional.empty();
+    }
+    for (var result : proposal.resultsInViews()) {
+      if (!(result.value() instanceof ZoneResult.Edited edited)) {
+        continue;
+      }
+      var managed = new ManagedRRsets(state.clusterSettings(), result.zone());
+      for (var change : edited.changes()) {
+        var child = managed.childOf(change.owner(), change.type());
+        if (child.isPresent()
+            && !Objects.equals(change.before(), change.after())
+            && !proposal.derivedZones().contains(result.zone())) {
+          return Optional.of(
+              ZoneMessages.refused(
+                  Refused.Kind.INVALID,
+                  result.zone().toString(),
+                  "%s %s is managed by the cluster, and follows the child zone %s"
+                      .formatted(change.owner(), RecordTypes.name(change.type()), child.get()),
+                  ManagedRRsets.advice(child.get())));
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   /// Ignores the overlays that only follow their base zones, because they can be updated in later

@@ -28,7 +28,7 @@ public record GuardedAuthor(
     UPDATE,
     FILE,
     TRANSFER,
-    /// The end of a temporary state, or a change of a managed delegation. Only locks prevent these.
+    /// The end of a temporary state, which only locks prevent.
     REVERT,
     /// The cluster's own jobs, which no guard judges.
     CLUSTER

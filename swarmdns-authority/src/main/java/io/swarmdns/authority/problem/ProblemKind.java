@@ -391,7 +391,12 @@ public enum ProblemKind {
       INFO,
       "delegation",
       "A parent zone does not delegate its child",
-      "Add the NS records to the parent zone"),
+      "Run swarmctl zone set ZONE --delegate, or add the NS records to the parent zone"),
+  DELEGATION_BLOCKED(
+      WARNING,
+      "delegation",
+      "A managed delegation cannot be updated",
+      "Remove the obstacle, or run swarmctl zone set ZONE --no-delegate"),
   PRIMARIES(
       WARNING,
       "transfers",

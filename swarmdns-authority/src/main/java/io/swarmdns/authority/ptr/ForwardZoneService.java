@@ -1,5 +1,6 @@
 package io.swarmdns.authority.ptr;
 
+import io.swarmdns.authority.jobs.HolderCalls;
 import com.google.protobuf.ByteString;
 import io.grpc.Channel;
 import io.grpc.Status;
@@ -83,24 +84,17 @@ public final class ForwardZoneService extends ForwardZonesGrpc.ForwardZonesImplB
             .setOrigin(zone.toString())
             .setKnownDigest(known.map(ForwardZone::digest).orElse(ByteString.EMPTY))
             .build();
-    var reason = "none is alive";
-    for (var node : nodes) {
-      try {
-        var pieces =
-            ForwardZonesGrpc.newBlockingStub(node)
-                .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                .listAddresses(request);
-        var header = pieces.next();
-        var addresses = new ArrayList<HostAddress>();
-        pieces.forEachRemaining(piece -> addresses.addAll(piece.getAddressesList()));
-        return known
-            .filter(it -> it.digest().equals(header.getDigest()))
-            .orElseGet(() -> ForwardZone.of(header.getDigest(), header.getPrivate(), addresses));
-      } catch (StatusRuntimeException e) {
-        reason = String.valueOf(e.getMessage());
-      }
-    }
-    throw new IllegalStateException(
-        "cannot query the nodes that hold zone " + zone + ": " + reason);
+    return HolderCalls.first(nodes, zone, node -> {
+      var pieces =
+          ForwardZonesGrpc.newBlockingStub(node)
+              .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+              .listAddresses(request);
+      var header = pieces.next();
+      var addresses = new ArrayList<HostAddress>();
+      pieces.forEachRemaining(piece -> addresses.addAll(piece.getAddressesList()));
+      return known
+          .filter(it -> it.digest().equals(header.getDigest()))
+          .orElseGet(() -> ForwardZone.of(header.getDigest(), header.getPrivate(), addresses));
+    });
   }
 }

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.settings;
 
+import java.util.function.Predicate;
 import io.swarmdns.proto.ManagedDelegation;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey;
@@ -57,8 +58,12 @@ public record DelegationSettings(Settings settings) {
 
   /// Whether a delegation would reveal the child's name to clients that do not see the child.
   public boolean reveals(ZoneId parent, ZoneId child) {
-    if (!parent.view().equals(child.view())
-        || (settings.isPrivate(child) && !settings.isPrivate(parent))) {
+    return reveals(parent, child, settings::isPrivate);
+  }
+
+  /// Like the other overload, for zones whose privacy the settings do not know yet.
+  public boolean reveals(ZoneId parent, ZoneId child, Predicate<ZoneId> isPrivate) {
+    if (!parent.view().equals(child.view()) || (isPrivate.test(child) && !isPrivate.test(parent))) {
       return true;
     }
     return !child.isInDefaultView()

@@ -186,9 +186,7 @@ public final class SettingKinds {
               .affects(Effect.EDITS)
               .audit(SettingTexts::delegation, "zone %s has no managed delegation any longer")
               .exported(
-                  SettingExports::delegation,
-                  called("zone"),
-                  _ -> AccessRole.USED_BY_ZONES,
+                  SettingExports::delegation, called("zone"), _ -> AccessRole.PERMITS,
                   AccessWidening.NEVER);
       case BACKUP_RECIPIENT ->
           new SettingKind(Restore.REVOCABLE, FeatureLevel.FIRST)

@@ -30,7 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// The RRsets of other writers, which an import leaves unchanged: the dynamic ones, those that
-/// match an ignore pattern, and those of timed changes. Serves one attempt of an import.
+/// match an ignore pattern, and those of timed changes and managed delegations. Serves one attempt of an import.
 final class ForeignRRsets {
   private static final String HAS_TIMED_CHANGE =
       "this name has a timed change, which you can confirm or cancel";
@@ -38,6 +38,7 @@ final class ForeignRRsets {
   private final ImportHeader header;
   private final NameHash hasher;
   private final IgnorePatterns patterns;
+ private final ManagedImport managed;
   private final Set<TextProblem> remarks = new LinkedHashSet<>();
   private List<RRsetChange> ignored = List.of();
   private Optional<TimedImport> timed = Optional.empty();
@@ -54,6 +55,7 @@ final class ForeignRRsets {
   ForeignRRsets(ZoneId zone, ImportHeader header, Settings cluster, NameHash hasher) {
     this.header = header;
     this.hasher = hasher;
+ managed = new ManagedImport(header, cluster, hasher);
     patterns =
         header.getStoredIgnore()
             ? IgnorePatterns.stored(cluster, zone)
@@ -62,6 +64,16 @@ final class ForeignRRsets {
 
   IgnorePatterns patterns() {
     return patterns;
+  }
+
+  /// Whether the file has no say about an RRset, not even about its inheritance in an overlay.
+  boolean ignores(DomainName owner, int type) {
+    return patterns.covers(owner, type) || managed.keeps(owner, type);
+  }
+
+  /// Like [#addTo] for a restored zone, which has its own dynamic RRsets and timed changes.
+  ZoneVersion addToRestored(ZoneVersion content, ZoneVersion current) {
+    return managed.addTo(content, current);
   }
 
   /// Rejects a file that contains an ignored RRset, whose later removal from the file would have no
@@ -98,7 +110,7 @@ final class ForeignRRsets {
                     && (rrset.before() != null
                         || annotations.hasDisabled(rrset.owner(), rrset.type())))
             .toList();
-    return merged.version();
+    return managed.addTo(merged.version(), current);
   }
 
   private ZoneVersion withTimed(ZoneVersion text, ZoneVersion current) {
@@ -167,6 +179,7 @@ final class ForeignRRsets {
             dynamic,
             "dynamic updates have written to this name, and only swarmctl apply --overwrite-dynamic replaces their records")
         .or(() -> conflict(merged, ignored, "this name has ignored records"))
+.or(() -> conflict(merged, managed.changes(), "this name has a managed delegation"))
         .or(() ->
             timed
                 .flatMap(TimedImport::conflict)
@@ -194,7 +207,8 @@ final class ForeignRRsets {
   int unappliedCount() {
     var all = new HashSet<>(timed.map(TimedImport::unapplied).orElse(Set.of()));
     contradicted.forEach(rrset -> all.add(new UpdatedRRsets.Key(rrset.owner(), rrset.type())));
-    return all.size();
+    all.addAll(managed.unapplied());
+ return all.size();
   }
 
   int contradictedCount() {
@@ -212,6 +226,7 @@ final class ForeignRRsets {
   List<TextProblem> warnings() {
     var warnings = new ArrayList<>(remarks);
     dynamicWarning().ifPresent(warnings::add);
+ managed.warning().ifPresent(warnings::add);
     timed.ifPresent(it -> warnings.addAll(it.warnings()));
     return warnings;
   }

@@ -294,8 +294,7 @@ public final class ImportBase implements AutoCloseable {
   ZoneVersion merge(ZoneVersion text, ZoneAnnotations annotations) {
     var merged =
         version()
-            .filter(_ -> !isZoneStream)
-            .map(current -> foreign.addTo(text, current, annotations))
+            .map(current -> isZoneStream ? foreign.addToRestored(text, current) : foreign.addTo(text, current, annotations))
             .orElse(text);
     return annotations.applyTo(merged, foreign.patterns(), store.hasher());
   }

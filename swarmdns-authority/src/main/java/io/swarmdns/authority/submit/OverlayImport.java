@@ -92,7 +92,7 @@ record OverlayImport(ImportBase target, GroupState state, ExportComments comment
               text, comments, inherited, target.version().orElse(inherited), state.hasher())
           .build(
               serial,
-              target.foreign().patterns()::covers,
+              target.foreign()::ignores,
               rrset -> isFutureOfBase(inherited, rrset));
     } finally {
       text.release();

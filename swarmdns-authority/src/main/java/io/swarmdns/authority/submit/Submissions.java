@@ -24,7 +24,7 @@ public final class Submissions {
 
   /// Builds a request that edits one zone. The request has a new ID, and is allowed to edit any
   /// zone.
-  static SubmitRequest.Builder request(
+  public static SubmitRequest.Builder request(
       String author, String comment, ZoneId zone, ZoneEdit.Builder edit, RandomGenerator random) {
     return SubmitRequest.newBuilder()
         .setAuthor(author)

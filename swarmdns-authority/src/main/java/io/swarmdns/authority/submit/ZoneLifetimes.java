@@ -1,5 +1,6 @@
 package io.swarmdns.authority.submit;
 
+import io.swarmdns.authority.settings.DelegationSettings;
 import io.swarmdns.authority.settings.DeletedZoneKeys;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.SettingKind;
@@ -30,7 +31,9 @@ import java.util.function.Function;
 public record ZoneLifetimes(GroupContext rootGroup, SettingsWriter settings) {
   /// Whether the name has settings that depend on the existence of its zone.
   boolean hasSettings(ZoneId zone) {
-    return SettingKinds.dependingOn(rootGroup.state().settings(), zone).findAny().isPresent();
+    var now = rootGroup.state().settings();
+    return SettingKinds.dependingOn(now, zone).findAny().isPresent()
+        || !new DelegationSettings(now).in(zone).isEmpty();
   }
 
   /// Prepares a name for a new zone. Returns the reason if the zone must not be created.
@@ -164,9 +167,19 @@ public record ZoneLifetimes(GroupContext rootGroup, SettingsWriter settings) {
             || rootGroup.state().isFromFile(zone);
     if (!isInUse) {
       remove(now, zone, SettingKind.Lifetime.ENDS_WITH_ZONE, change);
+ endDelegations(now, zone, change);
       change.mergeFrom(advance(now, zone, Lifetime.ZONE_EXISTS, Lifetime.ZONE_DELETED).build());
     }
     return ifNeeded(change.addAbsent(Settings.key(Kind.PLACED_ZONE, zone.toString())));
+  }
+
+  /// Ends the managed delegations in a deleted zone, and has its own removed from its parent zone.
+  private static void endDelegations(Settings now, ZoneId zone, SettingsChange.Builder change) {
+    new DelegationSettings(now).in(zone).forEach(setting -> change.addRemove(setting.getKey()));
+    now.get(Kind.DELEGATION, zone)
+        .filter(setting -> !setting.getDelegation().getChildDeleted())
+        .ifPresent(setting ->
+            change.addExpected(setting).addSetBuilder().mergeFrom(setting).getDelegationBuilder().setChildDeleted(true));
   }
 
   private Optional<Refused> change(

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.dnssec;
 
+import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -78,13 +79,7 @@ class KeySafetyTest {
   private final ParentDsMonitor monitor =
       new ParentDsMonitor(
           cluster,
-          new ParentZones(
-              new ZoneLocator(cluster, group.store()),
-              _ -> Optional.of(group),
-              List::of,
-              new RRsetClient(
-                  new DnsClient(
-                      TransferLimits.SMALL, new SystemSockets(List.of()), clock, random))),
+          new ParentZones(new ParentSides(new ZoneLocator(cluster, group.store()), _ -> Optional.of(group), _ -> List.of(), new DnskeyCheck(cluster, Map::of, new RRsetClient(new DnsClient(TransferLimits.SMALL, new SystemSockets(List.of()), clock, random))))),
           clock);
 
   @BeforeEach
@@ -128,7 +123,7 @@ class KeySafetyTest {
     return KeyData.delegation(ZONE.origin(), ZoneKeys.dnskeyRdata(key));
   }
 
-  private SignedZone withParentDs(SignedZone zone, byte[] ds) {
+  private SignedZone withParentDs(SignedZone zone, byte[] ds) throws InterruptedException {
     var set =
         RRsetText.newBuilder()
             .setOwner(ZONE.origin().toString())

@@ -1,5 +1,6 @@
 package io.swarmdns.server.daemon;
 
+import io.swarmdns.authority.delegation.DelegationJob;
 import io.swarmdns.admin.AdminService;
 import io.swarmdns.authority.alias.AliasJob;
 import io.swarmdns.authority.alias.AliasLookups;
@@ -87,7 +88,7 @@ final class ClusterServices {
     startSigning(jobs, others);
     var aliases = startSteering(jobs);
     startTimedChanges(jobs);
-    peerServices.connect(transfers, aliases);
+    peerServices.connect(transfers, aliases, others.parentZones());
     transfers.requestHandler().ifPresent(this::acceptDnsRequests);
 
     admin = AdminServiceFactory.start(local, others, vaults, transfers, aliases, jobs, clocks);
@@ -135,6 +136,7 @@ final class ClusterServices {
         new SigningScheduler(
             jobs, cluster.signer(), cluster.zoneKeys(), others.parentZones(), others.dnskeyCheck());
     signing.start();
+ new DelegationJob(jobs, others.parentZones()).start();
     monitoring.addProblem(node::hsmWarning);
     monitoring.addMetrics(
         new SigningMetrics(

@@ -1,5 +1,6 @@
 package io.swarmdns.server.daemon;
 
+import io.swarmdns.authority.dnssec.ParentSides;
 import io.swarmdns.authority.client.ClientSockets;
 import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.client.RRsetClient;
@@ -29,14 +30,14 @@ record OtherDnsServers(ClusterContext cluster, ClientSockets sockets) {
 
   ParentZones parentZones() {
     var locator = new ZoneLocator(cluster::settings, cluster.store());
-    return new ParentZones(
+    return new ParentZones(new ParentSides(
         locator,
         zone ->
             locator.groupOf(zone).stream()
                 .mapToObj(cluster.groups())
                 .flatMap(Optional::stream)
                 .findFirst(),
-        () -> new ClusterDnsAddresses(cluster).liveAddresses().values(),
-        rrsetClient());
+        cluster.holders()::peerPorts,
+        dnskeyCheck()));
   }
 }

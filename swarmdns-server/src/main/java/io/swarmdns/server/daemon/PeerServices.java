@@ -1,5 +1,7 @@
 package io.swarmdns.server.daemon;
 
+import io.swarmdns.authority.dnssec.ParentZones;
+import io.swarmdns.authority.delegation.ZoneCutService;
 import io.grpc.BindableService;
 import io.grpc.Status;
 import io.swarmdns.authority.alias.AliasJob;
@@ -24,10 +26,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /// The gRPC services that a node offers on its peer port, besides those of the [ClusterNode]. The
-/// port opens before the node's jobs exist, so three services find them only after [#connect].
+/// port opens before the node's jobs exist, so four services find them only after [#connect].
 /// Thread-safe.
 final class PeerServices {
-  private record Jobs(TransferServices transfers, AliasJob aliases) {}
+  private record Jobs(TransferServices transfers, AliasJob aliases, ParentZones parents) {}
 
   private final List<BindableService> all;
   private volatile Optional<Jobs> jobs = Optional.empty();
@@ -43,6 +45,7 @@ final class PeerServices {
             new ForwardedRequestService(settings, this::requestHandler),
             new AliasTargetService(served, settings, () -> jobs.map(Jobs::aliases)),
             new ForwardZoneService(served, settings),
+ new ZoneCutService(() -> jobs.map(Jobs::parents)),
             new TransferProxyService(settings, client),
             new NotifyForwarder(() -> jobs.map(started -> started.transfers().refresh())),
             new VaultService(
@@ -58,8 +61,8 @@ final class PeerServices {
     return all;
   }
 
-  void connect(TransferServices transfers, AliasJob aliases) {
-    jobs = Optional.of(new Jobs(transfers, aliases));
+  void connect(TransferServices transfers, AliasJob aliases, ParentZones parents) {
+ jobs = Optional.of(new Jobs(transfers, aliases, parents));
   }
 
   private DnsRequestHandler requestHandler() {

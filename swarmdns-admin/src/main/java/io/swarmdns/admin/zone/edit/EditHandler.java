@@ -134,7 +134,7 @@ public record EditHandler(
     var warnings = new ArrayList<>(warningsBefore(submission));
     var outcome = names.submit(submission);
     for (var zone : zones(request.getChangeset(), EditHandler::isWholeZone).toList()) {
-      warnings.addAll(warningsAfter(outcome, zone));
+      warnings.addAll(warningsAfter(outcome, zone, DelegationWarnings.remaining(request.getChangeset(), zone)));
     }
     var warning = String.join("; ", warnings);
     if (outcome instanceof EditOutcome.Committed && !warning.isEmpty()) {
@@ -148,12 +148,19 @@ public record EditHandler(
     var warnings = new ArrayList<>(names.warnings(submission));
     warnings.addAll(privacyWarnings(submission.getChangeset()));
     zones(submission.getChangeset(), ZoneEdit::getRemove)
-        .forEach(zone -> warnings.addAll(new ViewWarnings(context).ofDeleting(zone)));
+        .forEach(zone -> {
+          warnings.addAll(new ViewWarnings(context).ofDeleting(zone));
+          warnings.addAll(DelegationWarnings.ofDeleting(context.clusterSettings(), zone));
+        });
     return warnings;
   }
 
   /// Returns the warnings about a zone that was just created or imported. Blocks.
-  public List<String> warningsAfter(EditOutcome outcome, ZoneId zone) throws InterruptedException {
+  public List<String> warningsAfter(EditOutcome outcome, ImportHeader header) throws InterruptedException {
+    return warningsAfter(outcome, Arguments.zone(header), DelegationWarnings.remaining(header));
+  }
+
+  private List<String> warningsAfter(EditOutcome outcome, ZoneId zone, Predicate<Problem> remains) throws InterruptedException {
     var warnings = new ArrayList<String>();
     if (outcome instanceof EditOutcome.Committed committed && committed.zones().isEmpty()) {
       warnings.addAll(new ViewWarnings(context).ofUnchanged(zone));
@@ -162,7 +169,7 @@ public record EditHandler(
         context.settings(group).awaitApplied(committed.index()); // The checks read the zone.
         warnings.addAll(new ViewWarnings(context).ofContent(zone));
       }
-      new ValidationWarnings(context).of(zone).map(Problem::text).ifPresent(warnings::add);
+      new ValidationWarnings(context).of(zone).filter(remains).map(Problem::text).ifPresent(warnings::add);
     }
     return warnings;
   }
@@ -263,10 +270,7 @@ public record EditHandler(
   private List<TextProblem> commitWarnings(
       CommitWarnings.Request request, EditOutcome.Committed committed) {
     try {
-      // The zones may have changed again since an earlier attempt of the request.
-      return committed.repeated()
-          ? List.of()
-          : new CommitWarnings(context, group, lookups).of(request, committed);
+      return new CommitWarnings(context, group, lookups).of(request, committed);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return List.of();

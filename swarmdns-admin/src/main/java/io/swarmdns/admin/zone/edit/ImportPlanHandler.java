@@ -153,7 +153,7 @@ public record ImportPlanHandler(EditHandler edits) {
           plan.addInheritance();
           var judge = new PlanJudge(edits, actor, author, plan, input);
           if (!header.getInPlan()) {
-            judge.addWholeZoneWarnings(summary, stored);
+            judge.addWholeZoneWarnings(summary, stored, DelegationWarnings.remaining(header));
           }
           judge.addTo(summary, header.getPlannedGuards());
         }

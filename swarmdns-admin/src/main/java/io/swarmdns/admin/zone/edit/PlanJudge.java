@@ -1,5 +1,7 @@
 package io.swarmdns.admin.zone.edit;
 
+import java.util.function.Predicate;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.admin.guard.EffectPreview;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.authority.guard.GuardedAuthor;
@@ -45,15 +47,14 @@ final class PlanJudge {
   }
 
   /// Adds the warnings that [EditHandler#warningsAfter] reports after the commit of a whole zone.
-  void addWholeZoneWarnings(PlanSummary.Builder summary, ZoneVersion zone) {
+  void addWholeZoneWarnings(PlanSummary.Builder summary, ZoneVersion zone, Predicate<Problem> remains) {
     var overlays = new ArrayList<ZoneVersion>();
     for (var id : zones.overlaysFollowing(zone.id())) {
       zones.find(id).orElseThrow().version(PlannedZone.Side.AFTER).ifPresent(overlays::add);
     }
     summary.addAllWarnings(new ViewWarnings(edits.context()).ofProposed(zone, overlays));
     new ValidationWarnings(edits.context())
-        .ofProposed(zone)
-        .map(ViewWarnings::diagnostic)
+        .ofProposed(zone).filter(remains).map(ViewWarnings::diagnostic)
         .ifPresent(summary::addWarnings);
   }
 }

@@ -1,5 +1,6 @@
 package io.swarmdns.admin.zone.edit;
 
+import io.swarmdns.authority.dnssec.DsLookup;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.authority.dnssec.ParentZones;
 import io.swarmdns.authority.problem.Problem;
@@ -69,7 +70,7 @@ public record ValidationWarnings(AdminContext context) {
   }
 
   private static Optional<Problem> unmatchedDs(
-      ZoneId zone, List<byte[]> keys, ParentZones.Lookup lookup) {
+      ZoneId zone, List<byte[]> keys, DsLookup lookup) {
     var usable = lookup.agreed().map(ds -> Delegations.usable(ds.records())).orElse(List.of());
     boolean matches =
         usable.stream()

@@ -1,5 +1,7 @@
 package io.swarmdns.admin.zone.export;
 
+import io.swarmdns.authority.settings.ManagedRRsets;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.submit.ZoneAnnotations;
 import io.swarmdns.proto.NotedRRset;
@@ -33,12 +35,14 @@ public final class AnnotatedRRsets {
 
   private final ZoneVersion zone;
   private final boolean isSignedHere;
-  private final NodeRRsets reader;
+  private final ManagedRRsets managed;
+ private final NodeRRsets reader;
 
   public AnnotatedRRsets(ZoneVersion zone, GroupState state) {
     this.zone = zone;
     isSignedHere = state.ownsDnssecRecords(zone.id());
-    reader = new NodeRRsets(zone.origin());
+    managed = new ManagedRRsets(state.clusterSettings(), zone.id());
+ reader = new NodeRRsets(zone.origin());
   }
 
   @FunctionalInterface
@@ -133,7 +137,8 @@ public final class AnnotatedRRsets {
                 .map(ZoneAnnotations::comment)
                 .sorted(Comparator.comparingInt(RRsetComment::getPlace))
                 .toList())
-        .setOverridden(all.containsKey(NoteKind.OVERRIDE.on(type)))
+        .setManagedFor(managed.childOf(owner, type).map(ZoneId::toString).orElse(""))
+.setOverridden(all.containsKey(NoteKind.OVERRIDE.on(type)))
         .setByUpdate(
             Ownership.of(zone, owner, type) == Ownership.UPDATE_CLIENT
                 || DynamicMarks.isDisabled(zone, owner, type));

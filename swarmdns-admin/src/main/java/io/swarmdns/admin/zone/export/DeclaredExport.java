@@ -1,5 +1,8 @@
 package io.swarmdns.admin.zone.export;
 
+import io.swarmdns.authority.settings.ManagedRRsets;
+import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.OverlayRules;
 import io.swarmdns.authority.settings.IgnorePatterns;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.submit.ZoneAnnotations;
@@ -37,6 +40,18 @@ final class DeclaredExport {
             && !state.ownsDnssecRecords(zone.id());
     return Soa.change(zone, CONSTANT_SERIAL)
         .filter(_ -> !isCovered && !SerialArithmetic.isAbove(CONSTANT_SERIAL, zone.serial()));
+  }
+
+  /// Removes the records of managed delegations, which follow from the child zones' declarations.
+  static List<RRsetChange> withoutManaged(ZoneVersion zone, GroupState state) {
+    var removals = new ArrayList<RRsetChange>();
+    for (var key : new ManagedRRsets(state.clusterSettings(), zone.id()).all().keySet()) {
+      if (!OverlayRules.isInherited(zone, key.owner(), key.type())) {
+        removals.add(new RRsetChange(key.owner(), key.type(), null, null));
+        removals.add(new RRsetChange(key.owner(), NoteKind.OVERRIDE.on(key.type()), null, null));
+      }
+    }
+    return removals;
   }
 
   /// Returns the lines for the zone's own comments and disabled records, by owner name.

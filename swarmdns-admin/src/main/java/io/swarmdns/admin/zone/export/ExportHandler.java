@@ -124,6 +124,9 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator locat
         responses.sendBlocking(TextPiece.newBuilder().addRemarks(remark).build());
       }
     }
+    if (request.getWithoutUpdates() && request.getDeclared() && !request.hasNewOrigin()) {
+      changes.addAll(DeclaredExport.withoutManaged(zone, state));
+    }
     if (request.getDeclared()) {
       DeclaredExport.constantSerial(zone, state).ifPresent(changes::add);
     }
@@ -148,7 +151,7 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator locat
             .map(it -> OverlayExport.of(it, changes, form, new OwnerLookup(store.hasher())));
     var rewrite = ExportRewrite.NONE;
     if (request.hasFields()) {
-      rewrite = FieldChange.of(zone, request.getFields());
+      rewrite = FieldChange.of(zone, request.getFields(), state.clusterSettings());
     } else if (request.getDeclared()) {
       rewrite = () -> DeclaredExport.annotations(zone, overlay, ignored);
     }

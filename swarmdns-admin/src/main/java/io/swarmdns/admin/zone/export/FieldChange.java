@@ -1,5 +1,6 @@
 package io.swarmdns.admin.zone.export;
 
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.Diagnostics;
 import io.swarmdns.authority.edit.ChangesetRefused;
@@ -20,9 +21,9 @@ import java.util.TreeMap;
 
 /// Sets the TTLs and the SOA fields of a zone during its export.
 public record FieldChange(ZoneVersion zone, FieldEdit edit) implements ExportRewrite {
-  static FieldChange of(ZoneVersion zone, ZoneFields fields) {
+  static FieldChange of(ZoneVersion zone, ZoneFields fields, Settings cluster) {
     try {
-      return new FieldChange(zone, new FieldEdit(zone, fields));
+      return new FieldChange(zone, new FieldEdit(zone, fields, cluster));
     } catch (ChangesetRefused e) {
       throw Arguments.invalid(Refusals.text(e.refused()));
     }
@@ -51,7 +52,7 @@ public record FieldChange(ZoneVersion zone, FieldEdit edit) implements ExportRew
   @Override
   public List<TextProblem> remarks() {
     var message =
-        "RRsets that keep their TTL: %,d (inherited, from dynamic updates, with a timed change, or of type POOL, STEER, ALIAS or LUA); see swarmctl record set --ttl"
+        "RRsets that keep their TTL: %,d (inherited, from dynamic updates, with a timed change, of a managed delegation, or of type POOL, STEER, ALIAS or LUA); see swarmctl record set --ttl"
             .formatted(edit.keptRRsets());
     return edit.keptRRsets() == 0 ? List.of() : List.of(Diagnostics.remark("ttl-kept", message));
   }

@@ -60,7 +60,7 @@ public record UndeleteHandler(
       keepalive.cancel(false);
     }
     var tracker = job.tracker();
-    edits.warningsAfter(outcome, job.zone()).forEach(tracker::addWarning);
+    edits.warningsAfter(outcome, job.header()).forEach(tracker::addWarning);
     if (outcome instanceof EditOutcome.Committed && tracker.hasWarnings()) {
       responses.send(EditReplies.of(tracker.message()));
     }

@@ -99,7 +99,7 @@ record FieldsAsEdit(
       if (zone == null) {
         return List.of();
       }
-      var edit = new FieldEdit(zone.get(), header.getFields());
+      var edit = new FieldEdit(zone.get(), header.getFields(), handlers.group().state().clusterSettings());
       var _ = edit.operations(new OwnerLookup(store.hasher()));
       return new FieldChange(zone.get(), edit).remarks();
     } catch (ChangesetRefused _) {

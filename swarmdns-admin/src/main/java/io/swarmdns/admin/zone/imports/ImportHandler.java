@@ -134,7 +134,7 @@ public final class ImportHandler {
                     ? asEdit.get()
                     : commented.call(() -> steering.commit(() -> handlers.imports().run(job)));
             if (asEdit.isEmpty()) {
-              handlers.edits().warningsAfter(outcome, zone).forEach(tracker::addWarning);
+              handlers.edits().warningsAfter(outcome, header).forEach(tracker::addWarning);
             }
             if (outcome instanceof EditOutcome.Committed && tracker.hasWarnings()) {
               // Send the warnings, because the last progress message may have been sent before

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.dnssec.operator;
 
+import io.swarmdns.authority.dnssec.KnownDs;
 import io.grpc.Status;
 import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.dnssec.ClusterSigner;
@@ -77,7 +78,11 @@ public final class ManualKeyChange {
   public int commit(String author, ParentZones parents) throws InterruptedException {
     var cluster = keys.cluster().get();
     var before = cluster.zoneKeys(zoneId).orElse(SignedZone.getDefaultInstance());
-    var ds = parents.ds(zoneId, cluster.signingPolicy(before).getParentsList()).agreed();
+    var lookup = parents.changedDs(new KnownDs(zoneId, before), cluster.signingPolicy(before).getParentsList());
+    if (lookup.lag().isPresent() && !change.hasAdd()) {
+      throw ManualKeys.refusal("nothing was changed, because " + lookup.lag().get().text());
+    }
+    var ds = lookup.agreed();
     operations
         .settings()
         .change(

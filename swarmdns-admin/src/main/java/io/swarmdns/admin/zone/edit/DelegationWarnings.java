@@ -1,0 +1,55 @@
+package io.swarmdns.admin.zone.edit;
+
+import java.util.ArrayList;
+import io.swarmdns.proto.Changeset;
+import io.swarmdns.authority.settings.DelegationSettings;
+import io.swarmdns.proto.ImportHeader;
+import java.util.List;
+import java.util.Optional;
+import io.swarmdns.system.Plural;
+import java.util.function.Predicate;
+import io.swarmdns.authority.problem.Problem;
+import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.system.ShellCommand;
+import io.swarmdns.proto.ZoneEdit;
+import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.authority.submit.ZoneLocator;
+
+/// The effects of a zone's creation or deletion on managed delegations.
+final class DelegationWarnings {
+  private DelegationWarnings() {}
+
+  static List<String> ofDeleting(Settings settings, ZoneId zone) {
+    var delegations = new DelegationSettings(settings);
+    var warnings = new ArrayList<String>();
+    delegations.of(zone).ifPresent(delegation ->
+        warnings.add(
+            "the deletion also removes the NS, glue and DS records of %s from its parent zone, and an undeletion does not bring them back; to keep them, first run: %s"
+                .formatted(zone, ShellCommand.of("swarmctl zone set", zone, "--no-delegate"))));
+    int children = delegations.in(zone).size();
+    if (children > 0) {
+      warnings.add(
+          "the deletion ends %s in %s, which an undeletion brings back only as ordinary records"
+              .formatted(Plural.of(children, "managed delegation"), zone));
+    }
+    return warnings;
+  }
+
+  /// Selects the warnings about a zone that remain after the client has delegated it, if it will.
+  static Predicate<Problem> remaining(ImportHeader header) {
+    return header.getPlannedDelegationsOrDefault(header.getOrigin(), false) ? DelegationWarnings::remains : _ -> true;
+  }
+
+  static Predicate<Problem> remaining(Changeset changeset, ZoneId zone) {
+    boolean isPlanned =
+        changeset.getZonesList().stream()
+            .filter(ZoneEdit::getPlannedDelegation)
+            .anyMatch(edit -> ZoneLocator.parseOrigin(edit.getOrigin()).equals(Optional.of(zone)));
+    return isPlanned ? DelegationWarnings::remains : _ -> true;
+  }
+
+  private static boolean remains(Problem warning) {
+    return !warning.is(ProblemKind.MISSING_DELEGATION);
+  }
+}

@@ -1,0 +1,136 @@
+package io.swarmdns.authority.delegation;
+
+import java.util.ArrayList;
+import io.swarmdns.zone.store.DerivedData;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.submit.GroupContext;
+import java.util.List;
+import io.swarmdns.proto.ManagedDelegation;
+import io.swarmdns.authority.settings.ManagedRRsets;
+import io.swarmdns.zone.store.NodeNames;
+import io.swarmdns.zone.store.NodeRRsets;
+import java.util.Optional;
+import io.swarmdns.zone.store.OwnerLookup;
+import io.swarmdns.zone.store.OwnerNode;
+import io.swarmdns.authority.settings.Protection;
+import io.swarmdns.zone.store.RRsetChange;
+import java.util.random.RandomGenerator;
+import io.swarmdns.zone.text.RecordTypes;
+import io.swarmdns.proto.Refused;
+import io.swarmdns.zone.name.RrType;
+import java.util.Set;
+import io.swarmdns.system.ShellCommand;
+import io.swarmdns.proto.HistoryRecord.Source;
+import io.swarmdns.authority.submit.Submissions;
+import io.swarmdns.proto.SubmitRequest;
+import java.util.TreeSet;
+import io.swarmdns.proto.ZoneEdit;
+import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.authority.state.ZoneMessages;
+import io.swarmdns.zone.store.ZoneVersion;
+
+/// Makes a parent zone's records match one managed delegation. Blocks.
+///
+/// @param group the placement group of the parent zone
+public record ParentUpdate(GroupContext group, ZoneId child, ManagedDelegation delegation) {
+  static final String AUTHOR = "delegation";
+  private static final List<Integer> ADDRESS_TYPES = List.of(RrType.A, RrType.AAAA);
+
+  private ZoneId parent() {
+    return ZoneId.parse(delegation.getParent());
+  }
+
+  /// Returns the changes that the parent zone needs.
+  ///
+  /// @throws IllegalStateException if the group does not have the parent zone
+  public List<RRsetChange> changes() {
+    try (var lease = group.store().lease(parent()).orElseThrow(() -> new IllegalStateException("zone " + parent() + " has just been moved or deleted"))) {
+      var zone = lease.get();
+      var lookup = new OwnerLookup(group.store().hasher());
+      var changes = new ArrayList<RRsetChange>();
+      for (var wanted : wanted(zone, lookup)) {
+        var before = DerivedData.rrsets(zone, wanted.owner(), lookup).get(wanted.type());
+        var after = wanted.after();
+        if (before == null ? after != null : after == null || !before.isSame(wanted.type(), after)) {
+          changes.add(new RRsetChange(wanted.owner(), wanted.type(), before, after));
+        }
+      }
+      return changes;
+    }
+  }
+
+  private List<RRsetChange> wanted(ZoneVersion zone, OwnerLookup lookup) {
+    var cut = child.origin();
+    var wanted = new ArrayList<RRsetChange>();
+    if (delegation.getChildDeleted()) {
+      wanted.add(new RRsetChange(cut, RrType.NS, null, null));
+      wanted.add(new RRsetChange(cut, RrType.DS, null, null));
+    } else {
+      wanted.addAll(ZoneMessages.changes(delegation.getChild().getRrsetsList()));
+    }
+    var former = new TreeSet<>(ManagedRRsets.hostsInside(cut, DerivedData.rrsets(zone, cut, lookup).get(RrType.NS)));
+    wanted.stream()
+        .filter(rrset -> rrset.type() == RrType.NS)
+        .flatMap(rrset -> ManagedRRsets.hosts(rrset.after()))
+        .forEach(former::remove);
+    if (!former.isEmpty()) {
+      removeHostsInUse(former, zone);
+    }
+    for (var host : former) {
+      ADDRESS_TYPES.forEach(type -> wanted.add(new RRsetChange(host, type, null, null)));
+    }
+    return wanted;
+  }
+
+  /// The parent zone itself, or another child zone, may still need the glue. Reads the whole zone.
+  private void removeHostsInUse(Set<DomainName> hosts, ZoneVersion zone) {
+    var rrsets = new NodeRRsets(zone.origin());
+    var nodes = zone.nodes();
+    for (long node = nodes.next(); node != 0; node = nodes.next()) {
+      if (OwnerNode.rrset(node, RrType.NS) != 0
+          && !NodeNames.absolute(node, zone.origin()).isAtOrBelow(child.origin())) {
+        rrsets.read(node);
+        ManagedRRsets.hosts(rrsets.ofType(RrType.NS)).forEach(hosts::remove);
+      }
+    }
+  }
+
+  /// Returns why the parent zone would reject the changes.
+  public Optional<Refused> rejection(List<RRsetChange> changes, RandomGenerator random) {
+    return changes.isEmpty()
+        ? Optional.empty()
+        : lockRejection(changes).or(() -> group.preview().preview(request(changes, random), _ -> {}));
+  }
+
+  /// Of the guards, only locks apply, because the change of the child zone has already been judged.
+  private Optional<Refused> lockRejection(List<RRsetChange> changes) {
+    var protection = Protection.of(group.state().clusterSettings(), parent());
+    return changes.stream()
+        .filter(change -> protection.isLocked(change.owner(), change.type()))
+        .findFirst()
+        .map(change ->
+            ZoneMessages.refused(
+                Refused.Kind.GUARDED,
+                delegation.getParent(),
+                Protection.lock(change.owner(), change.type()) + " is locked",
+                "an owner can run: "
+                    + ShellCommand.of("swarmctl record unlock", parent(), change.owner(), RecordTypes.name(change.type()))));
+  }
+
+  /// Commits the changes, unless one of their RRsets has changed meanwhile.
+  public EditOutcome submit(List<RRsetChange> changes, RandomGenerator random) throws InterruptedException {
+    var locked = lockRejection(changes);
+    return locked.isPresent()
+        ? new EditOutcome.Rejected(locked.get())
+        : Submissions.await(group.leader().submit(request(changes, random)));
+  }
+
+  private SubmitRequest request(List<RRsetChange> changes, RandomGenerator random) {
+    var comment = (delegation.getChildDeleted() ? "deletion of " : "delegation of ") + child;
+    return Submissions.request(AUTHOR, comment, parent(), ZoneEdit.newBuilder(), random)
+        .setSource(Source.DELEGATION)
+        .addAllTimedStep(ZoneMessages.message(changes).getChangesList())
+        .build();
+  }
+}
