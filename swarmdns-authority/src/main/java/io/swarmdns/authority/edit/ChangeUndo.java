@@ -1,5 +1,6 @@
 package io.swarmdns.authority.edit;
 
+import io.swarmdns.zone.store.ZonemdRecords;
 import io.swarmdns.authority.state.AutomaticChanges;
 import io.swarmdns.authority.state.ChangeSources;
 import io.swarmdns.authority.state.GroupContents;
@@ -131,7 +132,7 @@ record ChangeUndo(GroupContents state, ZoneId zone) {
         changes.stream()
             .filter(change -> {
               var newer = later.get(key(change));
-              return newer != null && !Objects.equals(newer.result(), change.after());
+              return newer != null && !hasSameResult(change, newer);
             })
             .min(Comparator.comparingInt(change -> steps.indexOf(laterStep(later, change))));
     if (conflict.isPresent()) {
@@ -149,6 +150,13 @@ record ChangeUndo(GroupContents state, ZoneId zone) {
                       ? "a timed change overlaps the other change, so set the RRset with swarmctl record set"
                       : remedy(step, steps)));
     }
+  }
+
+  /// A ZONEMD record that was deleted and restored has another digest, which no author chose.
+  private boolean hasSameResult(RRsetChange change, LaterChange newer) {
+    var since = new RRsetChange(change.owner(), change.type(), change.after(), newer.result());
+    return Objects.equals(since.before(), since.after())
+        || ZonemdRecords.isRecomputation(since, zone.origin());
   }
 
   /// Whether neither change can be undone before the other, because one lies between the steps of

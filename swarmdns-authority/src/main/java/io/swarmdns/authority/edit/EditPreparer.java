@@ -1,5 +1,8 @@
 package io.swarmdns.authority.edit;
 
+import java.util.Objects;
+import io.swarmdns.zone.store.ZoneResult;
+import io.swarmdns.zone.store.UnsignedZonemd;
 import com.google.protobuf.MessageLite;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
@@ -121,10 +124,23 @@ final class EditPreparer {
             case ChangeGuards.Stopped(var rejection) -> new Invalid(rejection);
             case ChangeGuards.Undecided(var next) -> new Deferred(next);
           };
+      if (result instanceof Accepted && !(request.source() instanceof EditSource.Primary)) {
+        logRemovedZonemd(pending);
+      }
       return result;
     } finally {
       if (!(result instanceof Accepted)) {
         proposedVersions.withdraw(pending);
+      }
+    }
+  }
+
+  /// The log is the only place for this warning if the edit is an UPDATE or comes from a job.
+  private static void logRemovedZonemd(Proposal proposal) {
+    for (var result : proposal.resultsInViews()) {
+      if (result.value() instanceof ZoneResult.Edited edited) {
+        var zone = Objects.requireNonNull(proposal.version(result.zone()));
+        UnsignedZonemd.removalWarning(zone, edited.changes()).ifPresent(LOG::warn);
       }
     }
   }

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.edit;
 
+import io.swarmdns.zone.store.UnsignedZonemd;
 import io.swarmdns.authority.edit.ZoneEditRequest.FullZone;
 import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.proto.Refused.Kind;
@@ -53,7 +54,11 @@ public record OverlayRequests(GroupContents state) {
   /// The view's secondary servers have the base zone, so its serial can identify only the same
   /// content.
   private static int firstSerial(ZoneVersion base, ZoneVersion overlay) {
-    boolean isSame = !base.isSigned() && overlay.notes().filter(NoteKind.OVERRIDE::has).isEmpty();
+    // An overlay inherits neither signatures nor the ZONEMD record.
+    boolean isSame =
+        !base.isSigned()
+            && !UnsignedZonemd.isIn(base)
+            && overlay.notes().filter(NoteKind.OVERRIDE::has).isEmpty();
     return isSame ? base.serial() : SerialArithmetic.next(base.serial());
   }
 

@@ -1,5 +1,11 @@
 package io.swarmdns.authority.edit;
 
+import java.util.function.Consumer;
+import java.util.List;
+import io.swarmdns.zone.store.SavedZone;
+import io.swarmdns.zone.store.UnsignedZonemd;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import io.swarmdns.authority.edit.ZoneEditRequest.FullZone;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.AutomaticChanges;
@@ -15,6 +21,8 @@ import java.util.function.Predicate;
 /// Turns each whole zone of a request into the version that is stored. Runs on the leader, and
 /// blocks while a zone is signed.
 public record ZoneCompletion(GroupState state, SubmitRequest request) {
+  private static final Logger LOG = LoggerFactory.getLogger(ZoneCompletion.class);
+
   /// Takes over the edit's zone versions. A version that needs no change stays the same object.
   ///
   /// @throws IllegalStateException if this node has no access to the signing keys
@@ -28,7 +36,7 @@ public record ZoneCompletion(GroupState state, SubmitRequest request) {
         this::hasUnexpectedKeys,
         Refused.Kind.MOVING,
         "the DNSSEC keys of a deleted zone of this name are being reassigned: retry in a moment");
-    var completed = withoutSigning(edit).withVersions(state::signed);
+    var completed = withoutSigning(edit, LOG::warn).withVersions(state::signed);
     refuseIf(
         completed,
         zone -> request.getFromBackup() && !zone.isSigned() && state.isSignedHere(zone.keyOwner()),
@@ -39,6 +47,11 @@ public record ZoneCompletion(GroupState state, SubmitRequest request) {
 
   /// Like [#complete], without the steps that depend on DNSSEC keys. Works on any node.
   EditRequest withoutSigning(EditRequest edit) throws ChangesetRefused {
+    return withoutSigning(edit, _ -> {});
+  }
+
+  private EditRequest withoutSigning(EditRequest edit, Consumer<String> warnings)
+      throws ChangesetRefused {
     refuseIf(
         edit,
         this::dropsTimedChanges,
@@ -50,7 +63,29 @@ public record ZoneCompletion(GroupState state, SubmitRequest request) {
             .markWholeZones(request, edit)
             .withVersions(this::withKeptNotes)
             .withVersions(zone -> AutomaticChanges.carryOver(state, request, zone, reach));
-    return new OverlayRequests(state).complete(request, completed);
+    return new OverlayRequests(state)
+        .complete(request, completed)
+        .withVersions(zone -> withCorrectZonemd(zone, warnings));
+  }
+
+  /// The serial, the RRsets of other writers and derived data can all differ from the file for
+  /// which a digest was computed.
+  private ZoneVersion withCorrectZonemd(ZoneVersion zone, Consumer<String> warnings) {
+    if (!UnsignedZonemd.isIn(zone)
+        || new EditPolicy(state).isReadOnly(zone.id())
+        || isServedFromFile(zone)) {
+      return zone;
+    }
+    var changes = UnsignedZonemd.completed(zone, List.of());
+    UnsignedZonemd.removalWarning(zone, changes).ifPresent(warnings);
+    return changes.isEmpty() ? zone : SavedZone.edited(zone, changes, state.hasher());
+  }
+
+  /// A zone that enters the log with the serial that it already serves must keep its content.
+  private boolean isServedFromFile(ZoneVersion zone) {
+    try (var served = state.isFromFile(zone.id()) ? state.lease(zone.id()).orElse(null) : null) {
+      return served != null && served.get().serial() == zone.serial();
+    }
   }
 
   /// A zone from another placement group or from the signer is stored unchanged.

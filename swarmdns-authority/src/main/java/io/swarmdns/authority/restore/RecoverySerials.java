@@ -1,5 +1,9 @@
 package io.swarmdns.authority.restore;
 
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
+import io.swarmdns.zone.store.ZoneResult;
+import io.swarmdns.zone.store.UnsignedZonemd;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.GroupState;
@@ -31,6 +35,7 @@ public record RecoverySerials(Settings cluster, Instant now) {
   /// The author of the changes in the zones' histories.
   public static final String AUTHOR = "recovery";
 
+  private static final Logger LOG = LoggerFactory.getLogger(RecoverySerials.class);
   private static final int MARGIN = 1_000;
 
   /// The maximum increase of a serial. Too large an increase would compare as lower in serial
@@ -91,7 +96,7 @@ public record RecoverySerials(Settings cluster, Instant now) {
   }
 
   private FinishedChangeset raise(ZoneVersion zone, long knownUntilMillis) {
-    var result = SerialChange.result(zone, above(zone.serial(), knownUntilMillis));
+    var result = raised(zone, above(zone.serial(), knownUntilMillis));
     return FinishedChangeset.newBuilder()
         .setAuthor(AUTHOR)
         .setSource(
@@ -99,8 +104,15 @@ public record RecoverySerials(Settings cluster, Instant now) {
                 ? Source.SOURCE_UNSPECIFIED
                 : Source.RECOVERY)
         .setComment("serial raised above lost changes")
-        .addZones(ZoneMessages.message(new InView<>(zone.id(), result)))
+        .addZones(ZoneMessages.message(new InView<ZoneResult>(zone.id(), result)))
         .build();
+  }
+
+  /// Returns the edit that gives a zone another serial, and logs the loss of a ZONEMD record.
+  static ZoneResult.Edited raised(ZoneVersion zone, int serial) {
+    var result = (ZoneResult.Edited) SerialChange.result(zone, serial);
+    UnsignedZonemd.removalWarning(zone, result.changes()).ifPresent(LOG::warn);
+    return result;
   }
 
   private byte[] entry(ChangesetBatch.Builder batch) {

@@ -1,5 +1,16 @@
 package io.swarmdns.authority.restore;
 
+import io.swarmdns.zone.store.VersionStamp;
+import io.swarmdns.zone.store.SavedZone;
+import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.canonical.CanonicalZoneWriter;
+import io.swarmdns.zone.canonical.CanonicalZoneReader;
+import io.swarmdns.zone.canonical.StreamedZonemd;
+import java.nio.ByteBuffer;
+import io.swarmdns.zone.store.UnsignedZonemd;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.swarmdns.authority.state.SnapshotPartSink;
@@ -20,9 +31,14 @@ import org.jspecify.annotations.Nullable;
 
 /// Assigns new SOA serials to zones while they are copied from one snapshot to another, and records
 /// the restore in each zone's history. Only a zone's apex is buffered in memory, not the whole
-/// zone. Not thread-safe.
+/// zone, unless its ZONEMD digest must be recomputed. Not thread-safe.
 final class SerialRaiser implements SnapshotPartSink {
+  private static final Logger LOG = LoggerFactory.getLogger(SerialRaiser.class);
   private static final int CHUNK_BYTES = 256 << 10;
+
+  /// The size of the largest zone stream that is loaded to recompute its ZONEMD digest. The limit
+  /// allows 1,600 bytes for each of the most records that [UnsignedZonemd] accepts.
+  static final int LOADED_BYTES_MAX = 16 << 20;
 
   private final SnapshotPartSink out;
   private final RestoreOptions options;
@@ -84,33 +100,47 @@ final class SerialRaiser implements SnapshotPartSink {
       zone.endStream();
       // The record also makes the zone count as recently changed, so that the new cluster checks
       // the serials of the zone's secondary servers.
-      out.write(SnapshotPart.newBuilder().setHistory(step(zone.message, zone.change)).build());
+      out.write(SnapshotPart.newBuilder().setHistory(step(zone)).build());
       zone = null;
     }
   }
 
-  private HistoryRecord step(SnapshotZone before, Optional<SerialChange> change) {
-
+  private HistoryRecord step(CurrentZone copied) {
     return HistoryRecord.newBuilder()
-        .setBefore(before.getState())
-        .setAfter(
-            change.map(SerialChange::after).map(ZoneMessages::state).orElse(before.getState()))
+        .setBefore(copied.message.getState())
+        .setAfter(copied.after.getState())
         .setTimeMillis(options.timeMillis())
         .setAuthor(options.author())
         .setSource(Source.RESTORE)
         .setComment(options.comment())
-        .setChanges(ZoneMessages.message(change.map(SerialChange::changes).orElse(List.of())))
+        .setChanges(ZoneMessages.message(copied.changes))
         .build();
+  }
+
+  /// The start of a zone stream.
+  private record Start(StreamedApex apex, StreamedZonemd zonemd) {
+    /// Returns empty if more bytes are needed.
+    static Optional<Start> read(ByteBuffer bytes) throws IOException {
+      var zonemd = StreamedZonemd.read(bytes);
+      return zonemd.isEmpty()
+          ? Optional.empty()
+          : Optional.of(new Start(StreamedApex.read(bytes).orElseThrow(), zonemd.get()));
+    }
   }
 
   /// The state of the zone that is being copied.
   private final class CurrentZone {
     final SnapshotZone message;
-    Optional<SerialChange> change = Optional.empty();
+    SnapshotZone after;
+    List<RRsetChange> changes = List.of();
+
+    private final ZoneId id;
+    private Optional<Start> start = Optional.empty();
+    private Optional<SerialChange> change = Optional.empty();
 
     /// The bytes of the zone stream that have not been written yet. The start of the stream is
-    /// buffered until the apex is complete. After that, only the latest piece is buffered, because
-    /// it might contain the stream's trailer.
+    /// buffered until the apex is complete, or longer if a digest must be recomputed. After that,
+    /// only the latest piece is buffered, because it might contain the stream's trailer.
     private ByteString buffered = ByteString.EMPTY;
 
     private boolean begun;
@@ -118,6 +148,8 @@ final class SerialRaiser implements SnapshotPartSink {
 
     CurrentZone(SnapshotZone message) {
       this.message = message;
+      after = message;
+      id = ZoneMessages.zone(message.getOrigin());
     }
 
     void write(ByteString piece) throws IOException {
@@ -127,35 +159,78 @@ final class SerialRaiser implements SnapshotPartSink {
         return;
       }
       buffered = buffered.concat(piece);
-      if (!begun) {
-        var apex = StreamedApex.read(buffered.asReadOnlyByteBuffer());
-        if (apex.isPresent()) {
-          begin(apex.get());
-        }
+      if (start.isEmpty()) {
+        start = Start.read(buffered.asReadOnlyByteBuffer());
+      }
+      if (!begun
+          && start.isPresent()
+          && (!invalidatesZonemd(start.get()) || buffered.size() > LOADED_BYTES_MAX)) {
+        begin(start.get());
       }
     }
 
-    private void begin(StreamedApex apex) throws IOException {
+    /// The digest of a signed zone is left to the signer.
+    private boolean invalidatesZonemd(Start of) {
+      return of.zonemd().rrset().isPresent()
+          && of.apex().soa().isPresent()
+          && !of.apex().signed()
+          && !hasPrimarySerial.test(id);
+    }
+
+    private void begin(Start of) throws IOException {
       begun = true;
-      var before = ZoneMessages.stamp(message.getState());
-      var id = ZoneMessages.zone(message.getOrigin());
       boolean ownsSerial = !hasPrimarySerial.test(id);
       var keyOwner = message.getOverlay() ? ZoneId.of(id.origin()) : id;
-      if (ownsSerial && apex.signed() && !isSignedHere.test(keyOwner)) {
+      if (ownsSerial && of.apex().signed() && !isSignedHere.test(keyOwner)) {
         skippedSigned.add(id);
-      } else if (ownsSerial && apex.soa().isPresent()) {
-        int serial = options.serials().next(id, before.serial());
-        var raised = new SerialChange(apex, before, serial);
-        change = Optional.of(raised);
-        byte[] bytes = buffered.toByteArray();
-        raised.begin(bytes);
-        buffered = UnsafeByteOperations.unsafeWrap(bytes);
+      } else if (ownsSerial && of.apex().soa().isPresent()) {
+        raiseInStream(of);
       }
-      var state = change.map(raised -> ZoneMessages.state(raised.after()));
-      out.write(
-          SnapshotPart.newBuilder()
-              .setZone(message.toBuilder().setState(state.orElse(message.getState())))
-              .build());
+      out.write(SnapshotPart.newBuilder().setZone(after).build());
+    }
+
+    private void raiseInStream(Start of) {
+      var before = ZoneMessages.stamp(message.getState());
+      var removed = of.zonemd().rrset().filter(_ -> invalidatesZonemd(of));
+      var raised = new SerialChange(of.apex(), before, nextSerial(), removed);
+      change = Optional.of(raised);
+      setResult(raised.changes(), raised.after());
+      byte[] bytes = buffered.toByteArray();
+      raised.begin(bytes);
+      buffered = UnsafeByteOperations.unsafeWrap(bytes);
+      if (removed.isPresent()) {
+        buffered =
+            buffered.substring(0, of.zonemd().from()).concat(buffered.substring(of.zonemd().to()));
+        LOG.warn(
+            "the ZONEMD record of {} is removed, because the zone is too large to recompute its digest",
+            id);
+      }
+    }
+
+    /// Writes the zone, whose whole stream is buffered, with a new serial and a new digest.
+    private void raiseInMemory() throws IOException {
+      var hasher = NameHash.random();
+      var version = CanonicalZoneReader.read(buffered.newInput(), hasher, buffered.size());
+      var stream = ByteString.newOutput();
+      try {
+        var result = RecoverySerials.raised(version, nextSerial());
+        setResult(result.changes(), result.successor());
+        version = SavedZone.edited(version, result.changes(), hasher);
+        CanonicalZoneWriter.write(version, stream);
+      } finally {
+        version.release();
+      }
+      out.write(SnapshotPart.newBuilder().setZone(after).build());
+      writeOut(stream.toByteString());
+    }
+
+    private int nextSerial() {
+      return options.serials().next(id, message.getState().getSerial());
+    }
+
+    private void setResult(List<RRsetChange> made, VersionStamp stamp) {
+      changes = made;
+      after = message.toBuilder().setState(ZoneMessages.state(stamp)).build();
     }
 
     private void flush() throws IOException {
@@ -175,8 +250,12 @@ final class SerialRaiser implements SnapshotPartSink {
         return;
       }
       ended = true;
-      if (!begun || buffered.size() < SerialChange.TRAILER_BYTES) {
+      if (start.isEmpty() || buffered.size() < SerialChange.TRAILER_BYTES) {
         throw new IOException("a zone stream in the snapshot is truncated");
+      }
+      if (!begun) {
+        raiseInMemory();
+        return;
       }
       if (change.isPresent()) {
         byte[] bytes = buffered.toByteArray();

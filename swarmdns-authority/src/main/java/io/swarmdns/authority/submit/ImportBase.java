@@ -1,5 +1,6 @@
 package io.swarmdns.authority.submit;
 
+import io.swarmdns.zone.store.UnsignedZonemd;
 import io.swarmdns.authority.edit.ZoneCreationChecks;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
@@ -224,10 +225,19 @@ public final class ImportBase implements AutoCloseable {
   }
 
   /// Passes each difference between the existing zone and the imported zone to the visitor, in
-  /// canonical order. The notes come last.
+  /// canonical order. The notes come last. A ZONEMD record is no difference if only the cluster's
+  /// maintenance has changed or removed it.
   ///
   /// @param visitor returns whether the comparison should continue
   public void compare(ZoneVersion text, Predicate<RRsetChange> visitor) {
+    boolean maintainsZonemd = state.primarySource(zone).isEmpty();
+    compareWithZonemd(
+        text,
+        change -> (maintainsZonemd && UnsignedZonemd.explains(change, text)) || visitor.test(change));
+  }
+
+  /// Like [#compare], but includes the file's digest, which a large zone keeps if it is correct.
+  void compareWithZonemd(ZoneVersion text, Predicate<RRsetChange> visitor) {
     var current = version().orElseThrow();
     boolean[] continues = {true};
     AuthoredDiff.each(

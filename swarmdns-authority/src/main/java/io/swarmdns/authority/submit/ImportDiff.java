@@ -36,7 +36,7 @@ final class ImportDiff {
   /// `rrsetsMax` RRsets differ.
   static Optional<List<RRsetChange>> between(ImportBase base, ZoneVersion text, int rrsetsMax) {
     var changes = new ArrayList<RRsetChange>();
-    base.compare(text, change -> changes.add(change) && changes.size() <= rrsetsMax);
+    base.compareWithZonemd(text, change -> changes.add(change) && changes.size() <= rrsetsMax);
     if (changes.size() > rrsetsMax) {
       return Optional.empty();
     }

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.submit;
 
+import io.swarmdns.zone.store.ZonemdRecords;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.zone.name.RrType;
@@ -64,9 +65,11 @@ public final class ImportDigest {
 
   private static ByteString encode(RRsetChange change) {
     var withoutSerials =
-        change.type() == RrType.SOA
-            ? Soa.withSerial(Soa.withSerial(change, 0).inverted(), 0).inverted()
-            : change;
+        switch (change.type()) {
+          case RrType.SOA -> Soa.withSerial(Soa.withSerial(change, 0).inverted(), 0).inverted();
+          case RrType.ZONEMD -> ZonemdRecords.authored(change);
+          default -> change;
+        };
     return ZoneMessages.message(List.of(withoutSerials)).toByteString();
   }
 

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.submit;
 
+import io.swarmdns.authority.edit.ZonemdWarnings;
 import io.swarmdns.authority.restore.RecoverySerials;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.HistoryRecord.Source;
@@ -86,6 +87,7 @@ record ImportRequests(GroupContext group, ZoneImport.Job job, ImportBase base) {
   /// Also adds the warnings about the difference to the job's tracker.
   Prepared prepare(LoadedZoneText loaded) {
     if (base.isNew()) {
+      warnAboutZonemd(loaded.version());
       return creation(loaded);
     }
     if (isUnchanged(loaded)) {
@@ -106,6 +108,7 @@ record ImportRequests(GroupContext group, ZoneImport.Job job, ImportBase base) {
     var changes =
         ImportDiff.between(base, loaded.version(), group.state().thresholds().differingRRsets());
     warnAboutLeases(changes, loaded.version());
+    warnAboutZonemd(loaded.version());
     return new Change(
         changes.flatMap(all -> difference(all, loaded.version())), replacement().build());
   }
@@ -128,6 +131,12 @@ record ImportRequests(GroupContext group, ZoneImport.Job job, ImportBase base) {
           return unchanged[0];
         });
     return unchanged[0] && !base.changesMarks(loaded.version());
+  }
+
+  private void warnAboutZonemd(ZoneVersion content) {
+    if (!base.isSignedHere() && group.state().primarySource(job.zone()).isEmpty()) {
+      ZonemdWarnings.ofPending(content, List.of()).ifPresent(job.tracker()::addRecordWarning);
+    }
   }
 
   /// @param changes empty if the difference is too large for a list

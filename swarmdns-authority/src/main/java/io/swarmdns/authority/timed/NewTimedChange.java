@@ -159,6 +159,10 @@ public record NewTimedChange(
     if (rrsets.stream().anyMatch(rrset -> rrset.type() == RrType.SOA)) {
       throw refused(Kind.INVALID, "a timed change cannot change the SOA record", "");
     }
+    if (rrsets.stream()
+        .anyMatch(rrset -> rrset.type() == RrType.ZONEMD && rrset.owner().equals(zone.origin()))) {
+      throw refused(Kind.INVALID, "a timed change cannot change the ZONEMD record at the apex", "");
+    }
   }
 
   private void checkOtherChanges() throws TimedChangeRefused {

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.timed;
 
+import io.swarmdns.zone.store.UnsignedZonemd;
 import io.swarmdns.proto.StoredTimedRRset;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
@@ -31,7 +32,7 @@ public record TimedRRsets(
   }
 
   /// An overlay stops inheriting the RRsets that conflict with an override, and inherits them again
-  /// without any further step.
+  /// without any further step. A ZONEMD record that cannot be recomputed is removed by any change.
   private boolean isWritten(RRsetChange change) {
     int type = change.type();
     boolean staysInherited =
@@ -39,7 +40,8 @@ public record TimedRRsets(
             && OverlayRules.isInherited(after, change.owner(), type);
     return (!NoteKind.isNote(type) || RrType.isPseudo(type))
         && !Soa.isOfSerialAlone(change)
-        && !staysInherited;
+        && !staysInherited
+        && UnsignedZonemd.removalWarning(after, List.of(change)).isEmpty();
   }
 
   private TimedRRset convert(RRsetChange change) {

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.xfrin;
 
+import io.swarmdns.zone.store.ZonemdRecords;
 import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.client.TargetServer;
@@ -157,6 +158,7 @@ public final class ZoneComparer {
       boolean isIgnored =
           NoteKind.isNote(change.type())
               || Soa.isOfSerialAlone(change)
+              || ZonemdRecords.isRecomputation(change, local.origin())
               || change.type() == RrType.RRSIG && change.before() != null && change.after() != null
               || isSignedHere && SigningPlan.isOurs(change, local.origin());
       if (!isIgnored) {

@@ -211,7 +211,7 @@ class KeySafetyTest {
   }
 
   @Test
-  void aDsRecordWithTheRightTagAndAWrongDigestDoesNotCount() {
+  void aDsRecordWithTheRightTagAndAWrongDigestDoesNotCount() throws InterruptedException {
     var wanted = state().toBuilder();
     wanted.getKeysBuilder(0).setEntry(Duty.newBuilder().setStage(Stage.WANTED));
     int tag = ZoneKeys.tag(wanted.getKeys(0));
@@ -231,7 +231,7 @@ class KeySafetyTest {
   }
 
   @Test
-  void theDsRecordOfAnotherOperatorIsNotToBeReplaced() {
+  void theDsRecordOfAnotherOperatorIsNotToBeReplaced() throws InterruptedException {
     var other = newKey(13, KeyRole.ALL);
     var zone = state().toBuilder().addForeignKeys(ByteString.copyFrom(ZoneKeys.dnskeyRdata(other)));
     var warnings = new KnownDs(ZONE, withParentDs(zone.build(), ds(other))).warnings().toString();

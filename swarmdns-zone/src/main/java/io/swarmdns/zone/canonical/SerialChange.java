@@ -1,5 +1,8 @@
 package io.swarmdns.zone.canonical;
 
+import java.util.Optional;
+import io.swarmdns.system.Internal;
+import io.swarmdns.zone.store.UnsignedZonemd;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.DigestSum;
 import io.swarmdns.zone.store.NodeRRsets;
@@ -25,15 +28,24 @@ public final class SerialChange {
   private final List<Integer> soaSignaturesAt;
   private final int soaEnd;
   private final int serial;
+  private final int removedRecords;
   private final VersionStamp after;
   private final CRC32C checksum = new CRC32C();
 
   /// Prepares the change of serial. The signatures of the SOA record are marked as expired, because
-  /// the new serial invalidates them ([PendingSerial]).
+  /// the new serial invalidates them ([PendingSerial]). ZONEMD records are not updated.
   ///
   /// @param apex the apex of the zone, which must have an SOA record
   /// @param before the zone's serial and digest before the change
   public SerialChange(StreamedApex apex, VersionStamp before, int serial) {
+    this(apex, before, serial, Optional.empty());
+  }
+
+  /// Prepares a change of serial that also removes the ZONEMD records at the apex. The caller omits
+  /// their bytes ([StreamedZonemd]) from the pieces after it has called [#begin].
+  @Internal
+  public SerialChange(
+      StreamedApex apex, VersionStamp before, int serial, Optional<RRsetData> zonemd) {
     var soa = apex.soa().orElseThrow();
     this.serial = serial;
     changes.add(new RRsetChange(apex.origin(), RrType.SOA, soa, Soa.withSerial(soa, serial)));
@@ -47,11 +59,15 @@ public final class SerialChange {
                     RrType.RRSIG,
                     signatures,
                     PendingSerial.suspended(signatures, before.serial()))));
+    zonemd.ifPresent(
+        rrset -> changes.add(new RRsetChange(apex.origin(), RrType.ZONEMD, rrset, null)));
+    removedRecords = zonemd.map(rrset -> rrset.records().size()).orElse(0);
     soaEnd = apex.soaEnd();
     after = new VersionStamp(serial, DigestSum.after(before.digest(), changes));
   }
 
-  /// Returns the same change for a zone in memory, as a result that a zone store can apply.
+  /// Returns the same change for a zone in memory, as a result that a zone store can apply. The
+  /// ZONEMD records of an unsigned zone are recomputed or removed.
   ///
   /// @param zone a version with an SOA record, which the caller keeps alive during the call
   public static ZoneResult result(ZoneVersion zone, int serial) {
@@ -67,8 +83,9 @@ public final class SerialChange {
               signatures,
               PendingSerial.suspended(signatures, zone.serial())));
     }
-    var after = new VersionStamp(serial, DigestSum.after(zone.digest(), changes));
-    return new ZoneResult.Edited(zone.origin(), VersionStamp.of(zone), after, changes);
+    var all = UnsignedZonemd.completed(zone, changes);
+    var after = new VersionStamp(serial, DigestSum.after(zone.digest(), all));
+    return new ZoneResult.Edited(zone.origin(), VersionStamp.of(zone), after, all);
   }
 
   /// Returns the RRset changes that the rewrite makes to the zone.
@@ -94,11 +111,13 @@ public final class SerialChange {
     checksum.update(piece.duplicate());
   }
 
-  /// Writes the new digest and checksum into the trailer in the last piece of the stream.
+  /// Writes the new record count, digest and checksum into the trailer in the last piece of the stream.
   public void end(byte[] piece) {
     var bytes = ByteBuffer.wrap(piece);
-    int digestAt = piece.length - TRAILER_BYTES + Long.BYTES;
+    int countAt = piece.length - TRAILER_BYTES;
+    int digestAt = countAt + Long.BYTES;
     int checksumAt = piece.length - Integer.BYTES;
+    bytes.putLong(countAt, bytes.getLong(countAt) - removedRecords);
     bytes.put(digestAt, after.digest().bytes());
     checksum.update(piece, 0, checksumAt);
     bytes.putInt(checksumAt, (int) checksum.getValue());

@@ -34,75 +34,28 @@ public record StreamedApex(
   ///
   /// @throws BadZoneStream if the bytes are not the start of a zone stream
   public static Optional<StreamedApex> read(ByteBuffer begin) throws BadZoneStream {
-    var bytes = begin.duplicate();
-    try {
-      return Optional.of(parse(bytes));
-    } catch (BufferUnderflowException e) {
-      return Optional.empty();
-    }
+    return ApexRRsets.read(begin, RrType.RRSIG).map(StreamedApex::of);
   }
 
-  private static StreamedApex parse(ByteBuffer from) throws BadZoneStream {
-    boolean hasMagic =
-        Arrays.equals(bytes(from, StreamLayout.magic().length), StreamLayout.magic());
-    int format = hasMagic ? from.getShort() : 0;
-    if (!StreamLayout.isKnown(format)) {
-      throw new BadZoneStream(
-          from.position(), "the magic number is wrong or the format version is not supported");
-    }
-    byte[] origin = bytes(from, from.get() & 0xff);
-    if (format >= StreamLayout.VERSION_WITH_VIEW) {
-      var _ = bytes(from, from.get() & 0xff);
-    }
+  private static StreamedApex of(ApexRRsets apex) {
     var soa = Optional.<RRsetData>empty();
     int soaEnd = 0;
-    var signatures = Optional.<RRsetData>empty();
     var soaSignaturesAt = new ArrayList<Integer>();
-    // RRsets are in ascending order of type, so nothing after RRSIG is needed.
-    for (int type = 0; type < RrType.RRSIG; ) {
-      int ownerLength = from.get() & 0xff;
-      if (ownerLength == StreamLayout.END || !Arrays.equals(bytes(from, ownerLength), origin)) {
-        break;
-      }
-      type = from.getShort() & 0xffff;
-      int ttlSeconds = from.getInt();
-      int count = from.getInt();
-      var records = new ArrayList<byte[]>();
-      for (int i = 0; i < count; i++) {
-        int length = from.getShort() & 0xffff;
-        int at = from.position();
-        byte[] data = bytes(from, length);
-        records.add(data);
-        if (type == RrType.SOA && data.length > Soa.NUMBERS_BYTES) {
-          soa = Optional.of(new RRsetData(ttlSeconds, List.of(data)));
-          soaEnd = from.position();
+    for (var rrset : apex.byType().entrySet()) {
+      var data = rrset.getValue().data();
+      for (int i = 0; i < data.records().size(); i++) {
+        byte[] record = data.records().get(i);
+        int at = rrset.getValue().recordsAt().get(i);
+        if (rrset.getKey() == RrType.SOA && record.length > Soa.NUMBERS_BYTES) {
+          soa = Optional.of(new RRsetData(data.ttlSeconds(), List.of(record)));
+          soaEnd = at + record.length;
         }
-        if (type == RrType.RRSIG && RRsetData.covered(data) == RrType.SOA) {
+        if (rrset.getKey() == RrType.RRSIG && RRsetData.covered(record) == RrType.SOA) {
           soaSignaturesAt.add(at);
         }
       }
-      if (type == RrType.RRSIG) {
-        signatures = Optional.of(new RRsetData(ttlSeconds, records));
-      }
     }
-    try {
-      return new StreamedApex(
-          DomainName.ofWire(origin, 0, origin.length),
-          soa,
-          soaEnd,
-          signatures,
-          List.copyOf(soaSignaturesAt));
-    } catch (IllegalArgumentException e) {
-      throw new BadZoneStream(from.position(), "invalid zone name: " + e.getMessage());
-    }
-  }
-
-  private static byte[] bytes(ByteBuffer from, int count) {
-    if (from.remaining() < count) {
-      throw new BufferUnderflowException();
-    }
-    byte[] bytes = new byte[count];
-    from.get(bytes);
-    return bytes;
+    var signatures = apex.ofType(RrType.RRSIG).map(ApexRRsets.Located::data);
+    return new StreamedApex(apex.origin(), soa, soaEnd, signatures, List.copyOf(soaSignaturesAt));
   }
 }

@@ -1,5 +1,6 @@
 package io.swarmdns.zone.sign;
 
+import io.swarmdns.zone.store.ZonemdHasher;
 import io.swarmdns.zone.canonical.ZonemdAlgorithm;
 import io.swarmdns.zone.canonical.ZonemdDigest;
 import io.swarmdns.zone.name.DomainName;
@@ -19,11 +20,6 @@ import java.util.List;
 /// zone digest. If recomputing the digest would take too long, the edit removes the ZONEMD record
 /// instead, so the record is either correct or absent.
 public record DigestSigner(EditSigner signer, Digest digest) implements ZoneSigner.Signing {
-  /// The size limit, in records, up to which a zone's ZONEMD digest is recomputed with every edit.
-  /// At this size the digest takes 4 ms, during which other edits wait. A million records take half
-  /// a second.
-  static final int RECORDS_MAX = 10_000;
-
   private static final ZonemdAlgorithm ALGORITHM = ZonemdAlgorithm.SHA_384;
   private static final byte SIMPLE = 1;
   private static final int DIGEST_BYTES = 48;
@@ -35,7 +31,7 @@ public record DigestSigner(EditSigner signer, Digest digest) implements ZoneSign
     LATER;
 
     public static Digest of(boolean isWanted, ZoneVersion zone) {
-      return !isWanted ? NEVER : zone.recordCount() <= RECORDS_MAX ? WITH_EDITS : LATER;
+      return !isWanted ? NEVER : zone.recordCount() <= ZonemdHasher.RECORDS_PER_EDIT_MAX ? WITH_EDITS : LATER;
     }
   }
 

@@ -324,6 +324,8 @@ final class Proposer {
       } catch (IllegalStateException e) {
         return cannotSign(base, e);
       }
+    } else if (!isTransfer) {
+      changes = UnsignedZonemd.completed(base, changes);
     }
     refusal = make(base, changes, steps);
     if (refusal != null) {

@@ -39,7 +39,9 @@ record ResultChecks(ZoneValidator validator, @Nullable ZoneVersion base, ZoneVer
     var refusal = isZoneFile ? wholeZone() : newErrorsAt(before, owners);
     if (refusal == null
         && (edit instanceof ZoneChange.Authored || edit instanceof ZoneChange.Dynamic)) {
-      refusal = invalid(next.origin(), validator.errorsInNewRecords(next, requested));
+      var errors = new ArrayList<>(validator.errorsInNewRecords(next, requested));
+      errors.addAll(UnsignedZonemd.additionErrors(next, requested));
+      refusal = invalid(next.origin(), errors);
     }
     if (refusal == null) {
       refusal = EditChecks.nameServerRefusal(before, changes);

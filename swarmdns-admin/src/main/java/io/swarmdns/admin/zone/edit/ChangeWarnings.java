@@ -1,5 +1,6 @@
 package io.swarmdns.admin.zone.edit;
 
+import io.swarmdns.authority.edit.ZonemdWarnings;
 import io.grpc.Deadline;
 import io.swarmdns.admin.finding.CheckFinding;
 import io.swarmdns.admin.finding.NewFindings;
@@ -194,6 +195,9 @@ public record ChangeWarnings(
       changes.stream()
           .filter(ChangeWarnings::removesSpf)
           .forEach(change -> warnings.add(spfRemoved(zone.id(), change.owner())));
+    }
+    if (context.state().primarySource(zone.id()).isEmpty()) {
+      ZonemdWarnings.ofEdit(after, zone.edit().get()).ifPresent(warnings::add);
     }
     var timed = new TimedWarnings(after, context.state().hasher());
     warnings.addAll(timed.of(changes, doomed));

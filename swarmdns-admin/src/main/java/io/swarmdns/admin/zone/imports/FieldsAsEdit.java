@@ -1,5 +1,8 @@
 package io.swarmdns.admin.zone.imports;
 
+import io.swarmdns.zone.store.Soa;
+import java.util.ArrayList;
+import io.swarmdns.authority.edit.ZonemdWarnings;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.Diagnostics;
@@ -100,8 +103,13 @@ record FieldsAsEdit(
         return List.of();
       }
       var edit = new FieldEdit(zone.get(), header.getFields(), handlers.group().state().clusterSettings());
-      var _ = edit.operations(new OwnerLookup(store.hasher()));
-      return new FieldChange(zone.get(), edit).remarks();
+      boolean hasEffect = !edit.operations(new OwnerLookup(store.hasher())).isEmpty();
+      var remarks = new ArrayList<>(new FieldChange(zone.get(), edit).remarks());
+      Soa.change(zone.get(), store.nextSerial(zone.get().serial()))
+          .filter(_ -> hasEffect)
+          .flatMap(serial -> ZonemdWarnings.ofPending(zone.get(), List.of(serial)))
+          .ifPresent(remarks::add);
+      return remarks;
     } catch (ChangesetRefused _) {
       return List.of(); // The leader reports it.
     }

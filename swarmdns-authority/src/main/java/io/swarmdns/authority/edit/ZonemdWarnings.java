@@ -1,0 +1,33 @@
+package io.swarmdns.authority.edit;
+
+import io.swarmdns.proto.TextProblem;
+import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.UnsignedZonemd;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.util.List;
+import java.util.Optional;
+
+/// Warns an author that a change costs an unsigned zone its ZONEMD record ([UnsignedZonemd]).
+public final class ZonemdWarnings {
+  private ZonemdWarnings() {}
+
+  /// Returns the warning about the complete changes that have resulted in `zone`.
+  public static Optional<TextProblem> ofEdit(ZoneVersion zone, List<RRsetChange> changes) {
+    return UnsignedZonemd.removalWarning(zone, changes)
+        .map(message ->
+            TextProblem.newBuilder()
+                .setCode("zonemd-removed")
+                .setZone(zone.id().toString())
+                .setOwner(zone.origin().toString())
+                .setType("ZONEMD")
+                .setMessage(message)
+                .setAdvice(
+                    "if secondary servers require a digest, sign the zone with a policy that has --zonemd true")
+                .build());
+  }
+
+  /// Returns the warning about changes that are yet to be applied, and keep the number of records.
+  public static Optional<TextProblem> ofPending(ZoneVersion zone, List<RRsetChange> changes) {
+    return ofEdit(zone, UnsignedZonemd.completed(zone, changes));
+  }
+}
