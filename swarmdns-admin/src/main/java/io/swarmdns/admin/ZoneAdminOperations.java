@@ -1,6 +1,5 @@
 package io.swarmdns.admin;
 
-import io.swarmdns.admin.zone.DelegationHandler;
 import static io.swarmdns.admin.rpc.Permission.EDIT;
 import static io.swarmdns.admin.rpc.Permission.MANAGE;
 import static io.swarmdns.admin.rpc.Permission.PREVIEW;
@@ -27,6 +26,7 @@ import io.swarmdns.admin.xfr.ReleaseHandler;
 import io.swarmdns.admin.xfr.SecondaryListHandler;
 import io.swarmdns.admin.xfr.SecondaryServerHandler;
 import io.swarmdns.admin.zone.CompareHandler;
+import io.swarmdns.admin.zone.DelegationHandler;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
 import io.swarmdns.admin.zone.MetadataHandler;
 import io.swarmdns.admin.zone.PrivacyHandler;
@@ -147,8 +147,12 @@ record ZoneAdminOperations(
     rows.unary(AdminGrpc.getChangeDelegationMethod(), EDIT, delegations::change)
         .routeByGroup((_, request) -> delegations.group(request))
         .catchUpIf(_ -> true)
-        .http("PUT zones/{zone}/delegation?delegate=true&dry_run", "Has the cluster maintain a zone's NS, glue and DS records in its parent zone")
-        .http("DELETE zones/{zone}/delegation?delegate=false&dry_run", "Turns the records of a managed delegation into ordinary records");
+        .http(
+            "PUT zones/{zone}/delegation?delegate=true&dry_run",
+            "Has the cluster maintain a zone's NS, glue and DS records in its parent zone")
+        .http(
+            "DELETE zones/{zone}/delegation?delegate=false&dry_run",
+            "Turns the records of a managed delegation into ordinary records");
     rows.unary(AdminGrpc.getChangeMetadataMethod(), EDIT, new MetadataHandler(context)::change)
         .httpAt("PUT zones/{zone}/metadata/{kind}");
 

@@ -1,8 +1,5 @@
 package io.swarmdns.admin;
 
-import io.swarmdns.authority.dnssec.DnskeyCheck;
-import java.util.Map;
-import io.swarmdns.authority.dnssec.ParentSides;
 import static io.swarmdns.admin.AdminRequests.assertCommitted;
 import static io.swarmdns.admin.AdminRequests.createZone;
 import static io.swarmdns.admin.AdminRequests.edit;
@@ -19,6 +16,8 @@ import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.client.TransferLimits;
 import io.swarmdns.authority.dnssec.ClusterSigner;
+import io.swarmdns.authority.dnssec.DnskeyCheck;
+import io.swarmdns.authority.dnssec.ParentSides;
 import io.swarmdns.authority.dnssec.ParentZones;
 import io.swarmdns.authority.dnssec.jobs.SigningScheduler;
 import io.swarmdns.authority.jobs.JobScheduler;
@@ -45,6 +44,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -104,7 +104,12 @@ class SignatureRenewalTest {
     var jobs = node.jobContext(new JobScheduler(timer, workers));
     var client = new DnsClient(TransferLimits.DEFAULT, parent, context.clock(), context.random());
     var parents =
-        new ParentZones(new ParentSides(jobs.locator(), jobs::heldGroup, _ -> List.of(), new DnskeyCheck(jobs::cluster, Map::of, new RRsetClient(client))));
+        new ParentZones(
+            new ParentSides(
+                jobs.locator(),
+                jobs::heldGroup,
+                _ -> List.of(),
+                new DnskeyCheck(jobs::cluster, Map::of, new RRsetClient(client))));
     new SigningScheduler(jobs, signer, node.zoneKeys, parents, node.components.nameServers())
         .start();
   }

@@ -1,7 +1,5 @@
 package io.swarmdns.admin;
 
-import io.swarmdns.authority.dnssec.ParentSides;
-import io.swarmdns.authority.delegation.ZoneCutService;
 import com.google.protobuf.ByteString;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
@@ -33,7 +31,9 @@ import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.client.SystemSockets;
 import io.swarmdns.authority.client.TransferLimits;
+import io.swarmdns.authority.delegation.ZoneCutService;
 import io.swarmdns.authority.dnssec.DnskeyCheck;
+import io.swarmdns.authority.dnssec.ParentSides;
 import io.swarmdns.authority.dnssec.ParentZones;
 import io.swarmdns.authority.dnssec.ZoneKeyGenerator;
 import io.swarmdns.authority.dnssec.keys.ZoneKeySealer;
@@ -286,13 +286,15 @@ public final class TestNode implements AutoCloseable {
             this::remoteGroups,
             node -> Optional.ofNullable(gossip.get(node)),
             zoneKeys,
-            new ParentZones(new ParentSides(
-                new ZoneLocator(state::settings, store),
-                zone ->
-                    Optional.ofNullable(groups.get(state.settings().placedZone(zone).getGroup()))
-                        .map(group -> group.context),
-                this::remoteGroups,
-                new DnskeyCheck(state::settings, Map::of, rrsets))),
+            new ParentZones(
+                new ParentSides(
+                    new ZoneLocator(state::settings, store),
+                    zone ->
+                        Optional.ofNullable(
+                                groups.get(state.settings().placedZone(zone).getGroup()))
+                            .map(group -> group.context),
+                    this::remoteGroups,
+                    new DnskeyCheck(state::settings, Map::of, rrsets))),
             new LocalNodeInfo(
                 Optional::empty,
                 Map::of,
@@ -355,7 +357,7 @@ public final class TestNode implements AutoCloseable {
             _ -> List.of(),
             new DnskeyCheck(state::settings, Map::of, rrsets));
     service = new AdminService(context, components);
- peerServices.addService(new ZoneCutService(() -> Optional.of(context.parents())));
+    peerServices.addService(new ZoneCutService(() -> Optional.of(context.parents())));
     var loopback = InetAddress.getLoopbackAddress();
     var address = InProcessServerBuilder.generateName();
     ServerBuilder<?> builder =

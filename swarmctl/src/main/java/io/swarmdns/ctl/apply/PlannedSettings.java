@@ -34,7 +34,7 @@ public final class PlannedSettings {
     zoneFiles.forEach(zone -> zones.put(canonical(zone), DeclaredZone.getDefaultInstance()));
     all.getZonesList().forEach(zone -> zones.put(canonical(zone.getName()), zone));
     zones.forEach(this::addDelegation);
- all.getPoolsList()
+    all.getPoolsList()
         .forEach(each -> addRecord(each.getPool().getZone(), "POOL " + each.getPool().getName()));
     all.getPoliciesList()
         .forEach(
@@ -57,14 +57,19 @@ public final class PlannedSettings {
           .map(name -> ZoneOrigins.inView(name, ZoneOrigins.view(child)))
           .filter(zones::containsKey)
           .findFirst()
-          .ifPresent(parent -> delegations.computeIfAbsent(parent, _ -> new HashMap<>()).put(child, declared.getDelegate()));
+          .ifPresent(parent ->
+              delegations
+                  .computeIfAbsent(parent, _ -> new HashMap<>())
+                  .put(child, declared.getDelegate()));
     }
   }
 
   /// Returns a name and the names above it, without the root.
   private static List<String> upwards(String origin) {
     var names = new ArrayList<String>();
-    for (var name = origin; !name.isEmpty(); name = name.contains(".") ? name.substring(name.indexOf('.') + 1) : "") {
+    for (var name = origin;
+        !name.isEmpty();
+        name = name.contains(".") ? name.substring(name.indexOf('.') + 1) : "") {
       names.add(name);
     }
     return names;
@@ -85,7 +90,7 @@ public final class PlannedSettings {
     var declared = declared(zone);
     header.setOmitsUpdates(true).setPlannedGuards(guards(origin, view));
     header.putAllPlannedDelegations(delegations.getOrDefault(zone, Map.of()));
- if (declared.hasPrivate()) {
+    if (declared.hasPrivate()) {
       header.setPlannedPrivate(declared.getPrivate()).setPrivate(declared.getPrivate());
     }
     if (prunesZones || declared.getIgnoreCount() > 0) {
@@ -109,7 +114,7 @@ public final class PlannedSettings {
       guards.setProtectByDefault(all.getZoneDefaults().getProtect());
     }
     for (var name : upwards(origin)) {
- for (var id :
+      for (var id :
           view.isEmpty() ? List.of(name) : List.of(name, ZoneOrigins.inView(name, view))) {
         if (zones.containsKey(id)) {
           guards.addZonesBuilder().setName(id).setProtection(declared(id).getProtection());

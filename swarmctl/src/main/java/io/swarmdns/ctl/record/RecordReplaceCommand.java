@@ -147,7 +147,10 @@ final class RecordReplaceCommand extends SwarmCommand {
       var obstacle =
           isInherited.test(match)
               ? Optional.of("inherited from the base zone")
-              : obstacle(info, named).or(() -> Optional.of("follows the child zone " + match.getManagedFor()).filter(_ -> !match.getManagedFor().isEmpty()));
+              : obstacle(info, named)
+                  .or(() ->
+                      Optional.of("follows the child zone " + match.getManagedFor())
+                          .filter(_ -> !match.getManagedFor().isEmpty()));
       var replaced = new HashMap<String, String>();
       String line = "not changed in %s (%s): %s %s %s";
       for (var data : match.getRecordsList()) {

@@ -1,10 +1,10 @@
 package io.swarmdns.ctl.zone;
 
 import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.edit.PrivateOption;
+import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.proto.DelegationChange;
 import io.swarmdns.proto.DelegationReply;
-import io.swarmdns.ctl.output.Printable;
-import io.swarmdns.ctl.edit.PrivateOption;
 
 /// The calls behind `--delegate` and `--no-delegate`.
 record DelegationCall(CommandSession session, String zone) {
@@ -35,6 +35,7 @@ record DelegationCall(CommandSession session, String zone) {
     }
     var state = request.getDelegate() ? "managed by the cluster" : "ordinary records";
     var verb = !reply.getChanged() ? "are already" : request.getDryRun() ? "would be" : "are now";
-    return "the NS, glue and DS records of %s in %s %s %s".formatted(zone, reply.getParent(), verb, state);
+    return "the NS, glue and DS records of %s in %s %s %s"
+        .formatted(zone, reply.getParent(), verb, state);
   }
 }

@@ -386,7 +386,7 @@ public final class ZoneCommand extends CommandGroup {
                 "ptr_sources",
                 zone -> Cells.orNull(String.join(",", zone.getPtrSourcesList())))
             .withDetail("PTR NETWORK", "ptr_network", zone -> Cells.orNull(zone.getPtrNetwork()))
-.withDetail("DELEGATED IN", "delegated_in", zone -> Cells.orNull(zone.getDelegatedIn()))
+            .withDetail("DELEGATED IN", "delegated_in", zone -> Cells.orNull(zone.getDelegatedIn()))
             .withDetail(
                 "IN-USE SECONDS",
                 "in_use_seconds",

@@ -1,7 +1,5 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.proto.DelegationChange;
-import org.jspecify.annotations.Nullable;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ZoneArgument;
@@ -9,10 +7,12 @@ import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Printable;
+import io.swarmdns.proto.DelegationChange;
 import io.swarmdns.proto.ZonePrivacyRequest;
 import io.swarmdns.system.ShellCommand;
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
       "  swarmctl zone set example.org --protect --exempt-key dhcp",
       "  swarmctl zone set example.org --suspend mass-deletion --for 5m",
       "  swarmctl zone set team.example.org --delegate",
-"  swarmctl zone set corp.example --private",
+      "  swarmctl zone set corp.example --private",
       "  swarmctl zone set corp.example --public"
     })
 final class ZoneSetCommand extends SwarmCommand {
@@ -62,7 +62,9 @@ final class ZoneSetCommand extends SwarmCommand {
   @Override
   protected void checkArguments() {
     if (Collections.frequency(
-            List.of(isPrivate, isPublic, delegate != null, protection.areGiven(), records.areGiven()), true)
+            List.of(
+                isPrivate, isPublic, delegate != null, protection.areGiven(), records.areGiven()),
+            true)
         != 1) {
       throw CommandFailure.usage(
           "specify either --private, --public, --delegate, or --protect and its options, or any of --ttl, --negative-ttl and --contact; to change records, use swarmctl record set");
@@ -110,7 +112,8 @@ final class ZoneSetCommand extends SwarmCommand {
     return ExitCode.DONE;
   }
 
-  private ExitCode changeDelegation(CommandSession session, DelegationChange.Builder request) throws InterruptedException {
+  private ExitCode changeDelegation(CommandSession session, DelegationChange.Builder request)
+      throws InterruptedException {
     edit.checkUnsupportedExceptDryRun("does not apply to --delegate").forEach(session::warn);
     var reply = new DelegationCall(session, zone.id()).run(request.setDryRun(edit.dryRun()));
     session.printJson(json ->

@@ -1,31 +1,33 @@
 package io.swarmdns.admin.declare;
 
+import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.authority.settings.DelegationSettings;
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.ViewSettings;
 import io.swarmdns.proto.Declarations;
 import io.swarmdns.proto.DeclaredZone;
 import io.swarmdns.proto.DelegationChange;
-import io.swarmdns.authority.settings.DelegationSettings;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.Optional;
 import java.util.function.Predicate;
-import io.grpc.StatusRuntimeException;
-import io.swarmdns.authority.settings.ViewSettings;
-import io.swarmdns.zone.name.ZoneId;
 
 /// Adds the start or the end of a managed delegation to a draft. An omitted declaration changes
 /// nothing.
 record DelegationDeclaration(ZoneDeclarations all, ZoneId id, DeclaredZone wanted) {
   void add() {
     var draft = all.draft;
-    var stored = draft.before.get(Kind.DELEGATION, id).filter(it -> !it.getDelegation().getChildDeleted());
+    var stored =
+        draft.before.get(Kind.DELEGATION, id).filter(it -> !it.getDelegation().getChildDeleted());
     if (wanted.hasDelegate() && !wanted.getDelegate()) {
       stored.ifPresent(draft::remove);
       return;
     }
     var storedParent = stored.map(it -> ZoneId.parse(it.getDelegation().getParent()));
     var parent = wanted.getDelegate() ? Optional.of(plannedParent()) : storedParent;
-    if (parent.isPresent() && new DelegationSettings(draft.now()).reveals(parent.get(), id, all::willBePrivate)) {
+    if (parent.isPresent()
+        && new DelegationSettings(draft.now()).reveals(parent.get(), id, all::willBePrivate)) {
       throw invalid(
           "its delegation in %s would reveal it to clients that can query only that zone; declare delegate: false"
               .formatted(parent.get()));
@@ -37,13 +39,16 @@ record DelegationDeclaration(ZoneDeclarations all, ZoneId id, DeclaredZone wante
 
   /// Only a private zone can have a private parent.
   private ZoneId plannedParent() {
-    Predicate<ZoneId> isEligible = zone -> all.willExist(zone) && (all.willBePrivate(id) || !all.willBePrivate(zone));
+    Predicate<ZoneId> isEligible =
+        zone -> all.willExist(zone) && (all.willBePrivate(id) || !all.willBePrivate(zone));
     var parent =
         id.origin()
             .parent()
-            .flatMap(above -> ViewSettings.views(all.draft.now()).closest(id.view(), above, isEligible))
+            .flatMap(
+                above -> ViewSettings.views(all.draft.now()).closest(id.view(), above, isEligible))
             .orElseThrow(() -> invalid("delegate requires a parent zone in this cluster"));
-    if (all.info(parent).getPrimariesCount() > 0 || all.draft.wanted(parent.toString()).hasPrimaries()) {
+    if (all.info(parent).getPrimariesCount() > 0
+        || all.draft.wanted(parent.toString()).hasPrimaries()) {
       throw invalid("delegate cannot change the secondary zone " + parent);
     }
     return parent;

@@ -69,8 +69,8 @@ final class Draft {
   enum Phase {
     BEFORE_IMPORTS,
     CREATE,
- DELEGATE,
- CONFIGURE,
+    DELEGATE,
+    CONFIGURE,
     PUBLISH,
     CLEAN_UP
   }

@@ -58,7 +58,7 @@ final class DraftExecution {
     }
     call(admin, Phase.CREATE);
     call(admin, Phase.DELEGATE);
- call(admin, Phase.CONFIGURE);
+    call(admin, Phase.CONFIGURE);
     call(admin, Phase.PUBLISH);
     endReservations();
     call(admin, Phase.CLEAN_UP);

@@ -103,7 +103,7 @@ final class ZoneDeclaration {
     }
     new RecordRuleDeclaration(all, id, wanted, present).add();
     new DelegationDeclaration(all, id, wanted).add();
- new OmittedZoneSettings(all, id, wanted, present).report();
+    new OmittedZoneSettings(all, id, wanted, present).report();
   }
 
   private void reserve() {

@@ -74,8 +74,9 @@ public record DnssecCheckHandler(AdminContext context, DnssecHandler signing) {
 
   /// Returns the DS RRset from the request, or else from each source that has answered.
   private List<List<byte[]>> dsRRsets(
-      ZoneId zone, CheckSigningRequest request, SigningCheck.Builder reply) throws InterruptedException {
- if (request.getDsCount() > 0) {
+      ZoneId zone, CheckSigningRequest request, SigningCheck.Builder reply)
+      throws InterruptedException {
+    if (request.getDsCount() > 0) {
       return List.of(DsRecordText.parse(zone.origin(), request.getDsList()));
     }
     var cluster = context.clusterSettings();

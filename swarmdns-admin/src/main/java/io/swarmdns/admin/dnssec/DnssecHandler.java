@@ -169,10 +169,14 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
   private List<String> requireConfirmable(ZoneId zone) throws InterruptedException {
     var cluster = context.clusterSettings();
     var signed = cluster.signedZone(zone).orElseThrow(() -> notSignedFailure(zone));
-    var lookup = context.parents().changedDs(new KnownDs(zone, signed), cluster.signingPolicy(signed).getParentsList());
+    var lookup =
+        context
+            .parents()
+            .changedDs(new KnownDs(zone, signed), cluster.signingPolicy(signed).getParentsList());
     if (lookup.lag().isPresent()) {
       throw Arguments.failedPrecondition(
-          "cannot confirm the DS records: %s; repair or remove these servers".formatted(lookup.lag().get().text()));
+          "cannot confirm the DS records: %s; repair or remove these servers"
+              .formatted(lookup.lag().get().text()));
     }
     for (var answer : lookup.answers()) {
       var reason = new KnownDs(zone, signed).contradiction(answer.records());

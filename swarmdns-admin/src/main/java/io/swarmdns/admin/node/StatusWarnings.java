@@ -1,12 +1,12 @@
 package io.swarmdns.admin.node;
 
-import io.swarmdns.authority.delegation.DelegationRules;
 import io.swarmdns.admin.acme.CertificateSetting;
 import io.swarmdns.admin.dnssec.HsmReport;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.steer.SteeringWarnings;
 import io.swarmdns.admin.zone.edit.ViewWarnings;
 import io.swarmdns.authority.catalog.CatalogWarnings;
+import io.swarmdns.authority.delegation.DelegationRules;
 import io.swarmdns.authority.dnssec.operator.SigningReport;
 import io.swarmdns.authority.guard.GuardWarnings;
 import io.swarmdns.authority.placement.GroupQuorum;
@@ -65,7 +65,7 @@ record StatusWarnings(AdminContext context, Supplier<ClockSkew> clocks, IssuerHa
     warnings.addAll(CatalogWarnings.problems(settings));
     warnings.addAll(new SigningReport(settings).problems(now));
     new DelegationRules(context.parents()).problems().limit(COUNT_MAX).forEach(warnings::add);
- context.parents().missingDelegations().limit(COUNT_MAX).forEach(warnings::add);
+    context.parents().missingDelegations().limit(COUNT_MAX).forEach(warnings::add);
     new ViewWarnings(context).all().limit(COUNT_MAX).forEach(warnings::add);
     return Stream.concat(limited(warnings).stream(), new SteeringWarnings(context).all()).toList();
   }

@@ -1,41 +1,41 @@
 package io.swarmdns.admin.zone;
 
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.proto.ChildSide;
+import io.swarmdns.admin.rpc.SettingsChanges;
+import io.swarmdns.admin.rpc.ZoneNotFound;
 import io.swarmdns.authority.delegation.ChildSides;
-import io.swarmdns.proto.DelegationChange;
-import io.swarmdns.proto.DelegationReply;
 import io.swarmdns.authority.delegation.DelegationRules;
-import io.swarmdns.authority.settings.DelegationSettings;
-import io.swarmdns.authority.edit.EditOutcome;
-import io.swarmdns.authority.settings.FeatureLevel;
-import io.swarmdns.authority.submit.GroupContext;
-import io.swarmdns.peer.channel.GrpcError;
-import io.swarmdns.proto.SettingKey.Kind;
-import java.util.List;
-import io.swarmdns.proto.ManagedDelegation;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import io.swarmdns.authority.delegation.ParentUpdate;
 import io.swarmdns.authority.dnssec.ParentZones;
+import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.settings.DelegationSettings;
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.Refusals;
+import io.swarmdns.authority.submit.ZoneLocator;
+import io.swarmdns.peer.channel.GrpcError;
+import io.swarmdns.proto.ChildSide;
+import io.swarmdns.proto.DelegationChange;
+import io.swarmdns.proto.DelegationReply;
+import io.swarmdns.proto.ManagedDelegation;
+import io.swarmdns.proto.Refused;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.system.ShellCommand;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.text.RdataText;
 import io.swarmdns.zone.text.RecordTypes;
-import io.swarmdns.authority.submit.Refusals;
-import io.swarmdns.proto.Refused;
-import io.swarmdns.zone.name.RrType;
-import io.swarmdns.proto.Setting;
-import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.admin.rpc.SettingsChanges;
-import io.swarmdns.system.ShellCommand;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
-import io.swarmdns.zone.name.ZoneId;
-import io.swarmdns.authority.submit.ZoneLocator;
-import io.swarmdns.admin.rpc.ZoneNotFound;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Starts or ends the maintenance of a delegation. A start runs on a node that holds the parent
 /// zone, and writes the first records itself, so that the caller learns of a rejection. Blocks.
@@ -55,7 +55,9 @@ public record DelegationHandler(AdminContext context) {
   private ParentZones parents(DelegationChange request, ZoneId child) {
     var stored = context.parents();
     return request.hasPlannedPrivate()
-        ? new ParentZones(stored.sides(), id -> id.equals(child) ? request.getPlannedPrivate() : stored.isPrivate().test(id))
+        ? new ParentZones(
+            stored.sides(),
+            id -> id.equals(child) ? request.getPlannedPrivate() : stored.isPrivate().test(id))
         : stored;
   }
 
@@ -71,18 +73,24 @@ public record DelegationHandler(AdminContext context) {
   private void requireParent(Actor actor, ZoneId parent) {
     if (!actor.scope().allows(parent, context.parents().isPrivate())) {
       throw Arguments.denied(
-          "%s is not allowed to change the parent zone %s, which a managed delegation requires".formatted(actor.author(), parent));
+          "%s is not allowed to change the parent zone %s, which a managed delegation requires"
+              .formatted(actor.author(), parent));
     }
   }
 
-  private DelegationReply start(Actor actor, ZoneId child, DelegationChange request) throws InterruptedException {
+  private DelegationReply start(Actor actor, ZoneId child, DelegationChange request)
+      throws InterruptedException {
     if (!request.hasPlannedPrivate()) {
       requireExisting(child);
     }
     var parents = parents(request, child);
     var parent =
-        parents.enclosing(child).orElseThrow(() ->
-            refusal(child, "it has no parent zone in this cluster; add its NS records at the registrar, or at the operator of the parent zone"));
+        parents
+            .enclosing(child)
+            .orElseThrow(() ->
+                refusal(
+                    child,
+                    "it has no parent zone in this cluster; add its NS records at the registrar, or at the operator of the parent zone"));
     requireParent(actor, parent);
     var obstacle = new DelegationRules(parents).obstacle(parent, child);
     if (obstacle.isPresent()) {
@@ -92,8 +100,17 @@ public record DelegationHandler(AdminContext context) {
     if (request.hasPlannedPrivate()) {
       return reply.setChanged(true).build();
     }
-    var delegation = ManagedDelegation.newBuilder().setParent(parent.toString()).setChild(readChild(child)).build();
-    var group = parents.sides().heldGroup().apply(parent).orElseThrow(() -> unavailable("zone " + parent + " has just moved"));
+    var delegation =
+        ManagedDelegation.newBuilder()
+            .setParent(parent.toString())
+            .setChild(readChild(child))
+            .build();
+    var group =
+        parents
+            .sides()
+            .heldGroup()
+            .apply(parent)
+            .orElseThrow(() -> unavailable("zone " + parent + " has just moved"));
     var update = new ParentUpdate(group, child, delegation);
     var changes = update.changes();
     var refused = update.rejection(changes, context.random());
@@ -126,31 +143,47 @@ public record DelegationHandler(AdminContext context) {
       throw unavailable(String.valueOf(e.getMessage()));
     }
     if (side.getRrsetsCount() == 0) {
-      throw refusal(child, "it has no name servers of its own; add its NS records, or for an overlay, delegate the base zone");
+      throw refusal(
+          child,
+          "it has no name servers of its own; add its NS records, or for an overlay, delegate the base zone");
     }
     return side;
   }
 
   private static boolean isManagedIn(Settings now, ZoneId child, ZoneId parent) {
-    return new DelegationSettings(now).of(child).filter(it -> it.getParent().equals(parent.toString())).isPresent();
+    return new DelegationSettings(now)
+        .of(child)
+        .filter(it -> it.getParent().equals(parent.toString()))
+        .isPresent();
   }
 
-  private void store(Actor actor, ZoneId child, ManagedDelegation delegation) throws InterruptedException {
+  private void store(Actor actor, ZoneId child, ManagedDelegation delegation)
+      throws InterruptedException {
     var parent = ZoneId.parse(delegation.getParent());
-    context.changeIfNeeded(actor, now -> {
-      requireExisting(child);
-      requireExisting(parent);
-      return isManagedIn(now, child, parent)
-          ? Optional.empty()
-          : Optional.of(SettingsChanges.put(now, Setting.newBuilder().setKey(DelegationSettings.key(child)).setDelegation(delegation)));
-    });
+    context.changeIfNeeded(
+        actor,
+        now -> {
+          requireExisting(child);
+          requireExisting(parent);
+          return isManagedIn(now, child, parent)
+              ? Optional.empty()
+              : Optional.of(
+                  SettingsChanges.put(
+                      now,
+                      Setting.newBuilder()
+                          .setKey(DelegationSettings.key(child))
+                          .setDelegation(delegation)));
+        });
   }
 
   /// Applies the stored setting, which the child's leader may already have updated.
   private void commit(GroupContext group, ZoneId child) throws InterruptedException {
     var failure = "";
     for (int i = 0; i < ATTEMPTS_MAX; i++) {
-      var update = new DelegationSettings(context.clusterSettings()).of(child).map(it -> new ParentUpdate(group, child, it));
+      var update =
+          new DelegationSettings(context.clusterSettings())
+              .of(child)
+              .map(it -> new ParentUpdate(group, child, it));
       var changes = update.map(ParentUpdate::changes).orElse(List.of());
       if (changes.isEmpty()) {
         return;
@@ -162,7 +195,8 @@ public record DelegationHandler(AdminContext context) {
       }
       failure = outcome.text();
     }
-    throw unavailable("the delegation is now managed, but the parent zone has not been changed yet: " + failure);
+    throw unavailable(
+        "the delegation is now managed, but the parent zone has not been changed yet: " + failure);
   }
 
   private static void addLines(RRsetChange change, DelegationReply.Builder reply) {
@@ -176,7 +210,13 @@ public record DelegationHandler(AdminContext context) {
     return data == null
         ? List.of()
         : data.records().stream()
-            .map(rdata -> "%s %d IN %s %s".formatted(change.owner(), data.ttlSeconds(), RecordTypes.name(change.type()), RdataText.of(change.type(), rdata)))
+            .map(rdata ->
+                "%s %d IN %s %s"
+                    .formatted(
+                        change.owner(),
+                        data.ttlSeconds(),
+                        RecordTypes.name(change.type()),
+                        RdataText.of(change.type(), rdata)))
             .toList();
   }
 
@@ -189,11 +229,13 @@ public record DelegationHandler(AdminContext context) {
         side.getEndangeredCount() > 0
             ? "the first DS record is withheld, because validating resolvers would then reject other zones; see "
                 + ShellCommand.of("swarmctl dnssec status", child)
-            : "the DS records of %s stay as they are, because its keys are managed manually or by another signer".formatted(child));
+            : "the DS records of %s stay as they are, because its keys are managed manually or by another signer"
+                .formatted(child));
   }
 
   /// Also works for a missing zone, whose records could not be removed.
-  private DelegationReply end(Actor actor, ZoneId child, DelegationChange request) throws InterruptedException {
+  private DelegationReply end(Actor actor, ZoneId child, DelegationChange request)
+      throws InterruptedException {
     var setting = context.clusterSettings().get(Kind.DELEGATION, child);
     if (setting.isEmpty()) {
       if (!context.locator().isKnown(child)) {
@@ -204,7 +246,8 @@ public record DelegationHandler(AdminContext context) {
     var parent = setting.get().getDelegation().getParent();
     requireParent(actor, ZoneId.parse(parent));
     if (!request.getDryRun()) {
-      context.changeIfNeeded(actor, now -> now.get(Kind.DELEGATION, child).map(SettingsChanges::remove));
+      context.changeIfNeeded(
+          actor, now -> now.get(Kind.DELEGATION, child).map(SettingsChanges::remove));
     }
     return DelegationReply.newBuilder().setParent(parent).setChanged(true).build();
   }

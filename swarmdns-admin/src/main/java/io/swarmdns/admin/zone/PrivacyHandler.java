@@ -1,7 +1,5 @@
 package io.swarmdns.admin.zone;
 
-import io.swarmdns.authority.settings.DelegationSettings;
-import io.swarmdns.proto.SettingsChange;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -16,12 +14,14 @@ import io.swarmdns.authority.edit.ZoneTakeover;
 import io.swarmdns.authority.notify.NotifyAction;
 import io.swarmdns.authority.notify.SecondaryReply;
 import io.swarmdns.authority.problem.Problem;
+import io.swarmdns.authority.settings.DelegationSettings;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZonePrivacy;
 import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.peer.channel.GrpcError;
+import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.View;
 import io.swarmdns.proto.ZonePrivacyReply;
 import io.swarmdns.proto.ZonePrivacyRequest;
@@ -112,11 +112,14 @@ public record PrivacyHandler(AdminContext context, GroupHandlerRegistry groups) 
     var change = SettingsChange.newBuilder();
     var setting = ZonePrivacy.setting(zone);
     new DelegationSettings(context.clusterSettings())
-        .violation((request.getPrivate() ? change.addSet(setting) : change.addRemove(setting.getKey())).build())
+        .violation(
+            (request.getPrivate() ? change.addSet(setting) : change.addRemove(setting.getKey()))
+                .build())
         .ifPresent(reason -> {
           throw Arguments.failedPrecondition(reason);
         });
-    if (group.state().isFromFile(zone) && (request.getPrivate() || !context.clusterSettings().isPrivate(zone))) {
+    if (group.state().isFromFile(zone)
+        && (request.getPrivate() || !context.clusterSettings().isPrivate(zone))) {
       throw Arguments.failedPrecondition(
           ("%s is stored only in a zone file, so its privacy cannot be changed;"
                   + " first detach the zone from its file with: swarmctl zone release %1$s")

@@ -1,17 +1,17 @@
 package io.swarmdns.admin.zone;
 
-import io.swarmdns.authority.settings.DelegationSettings;
-import io.swarmdns.proto.ManagedDelegation;
 import com.google.protobuf.ByteString;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.ZoneNotFound;
 import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.authority.acl.ZoneSelection;
+import io.swarmdns.authority.settings.DelegationSettings;
 import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.proto.ListZonesReply;
 import io.swarmdns.proto.ListZonesRequest;
+import io.swarmdns.proto.ManagedDelegation;
 import io.swarmdns.proto.PrimaryContact;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.zone.name.DomainName;
@@ -146,7 +146,11 @@ public record ZoneInfoHandler(AdminContext context, GroupContext group, ZoneInde
     AutomaticPtrs.sources(version).stream()
         .filter(source -> !AutomaticPtrs.accepts(version, source, settings.isPrivate(source)))
         .forEach(source -> info.addPtrWithheld(source.toString()));
-    new DelegationSettings(settings).of(zone).map(ManagedDelegation::getParent).filter(parent -> ZoneVisibility.ofCaller(context).test(ZoneId.parse(parent))).ifPresent(info::setDelegatedIn);
+    new DelegationSettings(settings)
+        .of(zone)
+        .map(ManagedDelegation::getParent)
+        .filter(parent -> ZoneVisibility.ofCaller(context).test(ZoneId.parse(parent)))
+        .ifPresent(info::setDelegatedIn);
     var protection = Protection.of(settings, zone);
     if ((protection.isEnabled() || protection.own().getSerializedSize() > 0)
         && !state.isFromFile(zone)) {

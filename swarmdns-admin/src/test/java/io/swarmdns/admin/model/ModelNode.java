@@ -1,6 +1,5 @@
 package io.swarmdns.admin.model;
 
-import io.swarmdns.authority.delegation.DelegationJob;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.ByteString;
@@ -15,6 +14,7 @@ import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.client.StubResolver;
 import io.swarmdns.authority.client.TransferLimits;
+import io.swarmdns.authority.delegation.DelegationJob;
 import io.swarmdns.authority.dnssec.ClusterSigner;
 import io.swarmdns.authority.dnssec.DnskeyCheck;
 import io.swarmdns.authority.dnssec.jobs.SigningScheduler;
@@ -133,7 +133,7 @@ final class ModelNode implements HealthView, AutoCloseable {
     node.aliases = Optional.of(aliases);
     new PtrJob(jobs, context.holderChannels()).start();
     new DelegationJob(jobs, context.parents()).start();
- new SteeringJob(jobs, this).start();
+    new SteeringJob(jobs, this).start();
     timedChanges = new TimedChangeJob(jobs, context.clock());
     timedChanges.start();
     new InheritedSerialJob(jobs, _ -> {}).start();

@@ -1,31 +1,31 @@
 package io.swarmdns.authority.delegation;
 
-import io.swarmdns.proto.ChildSide;
-import io.swarmdns.authority.settings.DelegationSettings;
-import io.swarmdns.zone.store.DerivedData;
-import io.swarmdns.zone.name.DomainName;
-import java.time.Duration;
-import io.swarmdns.authority.submit.GroupContext;
-import io.swarmdns.authority.jobs.HolderCalls;
 import io.swarmdns.authority.dnssec.KnownDs;
-import io.swarmdns.authority.settings.ManagedRRsets;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.authority.dnssec.ParentZones;
+import io.swarmdns.authority.dnssec.SigningPolicyValues;
+import io.swarmdns.authority.jobs.HolderCalls;
+import io.swarmdns.authority.settings.DelegationSettings;
+import io.swarmdns.authority.settings.ManagedRRsets;
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.state.ZoneMessages;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.proto.ChildSide;
+import io.swarmdns.proto.ZoneCutRequest;
+import io.swarmdns.proto.ZoneCutsGrpc;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.DerivedData;
+import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.Placeholders;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
-import io.swarmdns.zone.name.RrType;
-import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.authority.dnssec.SigningPolicyValues;
-import java.util.stream.Stream;
-import io.swarmdns.proto.ZoneCutRequest;
-import io.swarmdns.proto.ZoneCutsGrpc;
-import io.swarmdns.zone.name.ZoneId;
-import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.zone.store.ZoneVersion;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Derives the records that a child zone requires in its parent zone.
 public record ChildSides(ParentZones parents) {
@@ -73,13 +73,15 @@ public record ChildSides(ParentZones parents) {
     }
   }
 
-  private static io.swarmdns.proto.RRsetChange rrset(DomainName owner, int type, @Nullable RRsetData data) {
+  private static io.swarmdns.proto.RRsetChange rrset(
+      DomainName owner, int type, @Nullable RRsetData data) {
     return ZoneMessages.message(new RRsetChange(owner, type, null, data));
   }
 
   /// A host without addresses in the child zone may be in a zone further down, so the parent keeps
   /// its own glue for that host.
-  private static void addGlue(DomainName host, Map<Integer, RRsetData> rrsets, ChildSide.Builder side) {
+  private static void addGlue(
+      DomainName host, Map<Integer, RRsetData> rrsets, ChildSide.Builder side) {
     if (rrsets.containsKey(RrType.A) || rrsets.containsKey(RrType.AAAA)) {
       side.addRrsets(rrset(host, RrType.A, rrsets.get(RrType.A)))
           .addRrsets(rrset(host, RrType.AAAA, rrsets.get(RrType.AAAA)));
@@ -105,7 +107,11 @@ public record ChildSides(ParentZones parents) {
       return;
     }
     if (keys.getParentKeysCount() == 0 && !hasRequestedDs(zone.id(), now)) {
-      endangered(zone.id(), group, now).map(ZoneId::toString).sorted().limit(ENDANGERED_MAX).forEach(side::addEndangered);
+      endangered(zone.id(), group, now)
+          .map(ZoneId::toString)
+          .sorted()
+          .limit(ENDANGERED_MAX)
+          .forEach(side::addEndangered);
     }
     if (side.getEndangeredCount() == 0) {
       int ttlSeconds = SigningPolicyValues.keyTtlSeconds(now.signingPolicy(keys));
@@ -114,9 +120,10 @@ public record ChildSides(ParentZones parents) {
   }
 
   private static boolean hasRequestedDs(ZoneId child, Settings now) {
-    return new DelegationSettings(now).of(child).stream()
-        .flatMap(delegation -> delegation.getChild().getRrsetsList().stream())
-        .anyMatch(rrset -> rrset.getType() == RrType.DS && rrset.hasAfter());
+    return new DelegationSettings(now)
+        .of(child).stream()
+            .flatMap(delegation -> delegation.getChild().getRrsetsList().stream())
+            .anyMatch(rrset -> rrset.getType() == RrType.DS && rrset.hasAfter());
   }
 
   /// Returns the zones that validating resolvers would reject once the child zone has a DS record:

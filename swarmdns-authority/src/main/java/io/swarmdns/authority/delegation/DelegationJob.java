@@ -1,31 +1,31 @@
 package io.swarmdns.authority.delegation;
 
-import io.swarmdns.authority.settings.DelegationSettings;
-import java.time.Duration;
+import io.swarmdns.authority.dnssec.ParentZones;
 import io.swarmdns.authority.edit.EditOutcome;
-import java.util.function.Function;
-import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.jobs.GroupEvents;
 import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.jobs.JobScheduler.KeyedJob;
-import io.swarmdns.proto.SettingKey.Kind;
-import io.swarmdns.proto.ManagedDelegation;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import io.swarmdns.authority.dnssec.ParentZones;
+import io.swarmdns.authority.settings.DelegationSettings;
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.Refusals;
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.proto.ManagedDelegation;
 import io.swarmdns.proto.Refused;
-import java.util.Set;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey;
-import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.system.TaskMonitor;
-import java.util.function.UnaryOperator;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneVersion;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /// Keeps managed delegations current. Thread-safe.
 ///
@@ -39,7 +39,8 @@ public final class DelegationJob implements GroupEvents.Listener {
   /// Limits how often a busy child zone is read.
   private static final Duration BATCH_DELAY = Duration.ofMillis(100);
 
-  /// No event announces the end of every obstacle, such as the conversion of a zone in another group.
+  /// No event announces the end of every obstacle, such as the conversion of a zone in another
+  /// group.
   private static final Duration OBSTACLE_INTERVAL = Duration.ofSeconds(30);
 
   /// Finds the edits that were already in flight when the setting was created.
@@ -47,7 +48,12 @@ public final class DelegationJob implements GroupEvents.Listener {
 
   /// The rejections that a retry can overcome.
   private static final Set<Refused.Kind> TRANSIENT =
-      Set.of(Refused.Kind.PRECONDITION, Refused.Kind.STALE, Refused.Kind.MOVING, Refused.Kind.OVERLOADED, Refused.Kind.NO_LEADER);
+      Set.of(
+          Refused.Kind.PRECONDITION,
+          Refused.Kind.STALE,
+          Refused.Kind.MOVING,
+          Refused.Kind.OVERLOADED,
+          Refused.Kind.NO_LEADER);
 
   private final JobContext context;
   private final ChildSides children;
@@ -61,11 +67,15 @@ public final class DelegationJob implements GroupEvents.Listener {
     rules = new DelegationRules(parents);
     // One run at a time, because the leader prepares no edit while a settings change is in flight.
     childJob = context.scheduler().addKeyedJob("child zones", 1, RETRY, this::describeChild);
-    parentJob = context.scheduler().addKeyedJob("delegations", CONCURRENT_MAX, RETRY, this::updateParent);
+    parentJob =
+        context.scheduler().addKeyedJob("delegations", CONCURRENT_MAX, RETRY, this::updateParent);
   }
 
   public void start() {
-    context.rootGroup().state().subscribeSettings((_, keys) -> keys.forEach(this::onSettingChanged));
+    context
+        .rootGroup()
+        .state()
+        .subscribeSettings((_, keys) -> keys.forEach(this::onSettingChanged));
     context.events().subscribe(this);
   }
 
@@ -90,7 +100,8 @@ public final class DelegationJob implements GroupEvents.Listener {
   }
 
   @Override
-  public void zoneChanged(int group, ZoneId zone, @Nullable ZoneVersion before, @Nullable ZoneVersion after) {
+  public void zoneChanged(
+      int group, ZoneId zone, @Nullable ZoneVersion before, @Nullable ZoneVersion after) {
     if (context.events().leads(group)) {
       scheduleChild(zone);
       if (before == null) {
@@ -120,31 +131,41 @@ public final class DelegationJob implements GroupEvents.Listener {
       return RETRY;
     }
     boolean waits =
-        new DelegationSettings(context.cluster()).of(child).filter(it -> it.getChild().getEndangeredCount() > 0).isPresent();
+        new DelegationSettings(context.cluster())
+            .of(child)
+            .filter(it -> it.getChild().getEndangeredCount() > 0)
+            .isPresent();
     return waits ? OBSTACLE_INTERVAL : JobScheduler.NEVER;
   }
 
   /// The change depends on the signing state, so that a lagging leader cannot request old keys.
-  private Optional<SettingsChange.Builder> childChange(Settings now, ZoneId child, GroupContext group) {
-    var setting = now.get(Kind.DELEGATION, child).filter(it -> !it.getDelegation().getChildDeleted());
+  private Optional<SettingsChange.Builder> childChange(
+      Settings now, ZoneId child, GroupContext group) {
+    var setting =
+        now.get(Kind.DELEGATION, child).filter(it -> !it.getDelegation().getChildDeleted());
     var side = setting.flatMap(_ -> children.held(child, group, now));
     if (side.isEmpty() || side.get().equals(setting.orElseThrow().getDelegation().getChild())) {
       return Optional.empty();
     }
     var change = replacement(setting.get(), next -> next.setChild(side.get()));
     now.get(Kind.SIGNED_ZONE, child)
-        .ifPresentOrElse(change::addExpected, () -> change.addAbsent(Settings.key(Kind.SIGNED_ZONE, child.toString())));
+        .ifPresentOrElse(
+            change::addExpected,
+            () -> change.addAbsent(Settings.key(Kind.SIGNED_ZONE, child.toString())));
     return Optional.of(change);
   }
 
   private Duration updateParent(ZoneId child) throws InterruptedException {
     var setting = context.cluster().get(Kind.DELEGATION, child).orElse(null);
-    var group = Optional.ofNullable(setting).flatMap(it -> context.ledGroup(ZoneId.parse(it.getDelegation().getParent())));
+    var group =
+        Optional.ofNullable(setting)
+            .flatMap(it -> context.ledGroup(ZoneId.parse(it.getDelegation().getParent())));
     if (setting == null || group.isEmpty()) {
       return JobScheduler.NEVER;
     }
     var delegation = setting.getDelegation();
-    var obstacle = delegation.getChildDeleted() ? Optional.<String>empty() : obstacle(child, delegation);
+    var obstacle =
+        delegation.getChildDeleted() ? Optional.<String>empty() : obstacle(child, delegation);
     if (obstacle.isPresent()) {
       return record(setting, obstacle.get());
     }
@@ -160,7 +181,8 @@ public final class DelegationJob implements GroupEvents.Listener {
     }
     return switch (update.submit(changes, context.random())) {
       case EditOutcome.Committed _ -> record(setting, "");
-      case EditOutcome.Rejected(var refused) when !TRANSIENT.contains(refused.getKind()) -> record(setting, Refusals.text(refused));
+      case EditOutcome.Rejected(var refused) when !TRANSIENT.contains(refused.getKind()) ->
+          record(setting, Refusals.text(refused));
       case EditOutcome outcome -> {
         TaskMonitor.failRun("cannot update the delegation of " + child + ": " + outcome.text());
         yield RETRY;
@@ -180,7 +202,8 @@ public final class DelegationJob implements GroupEvents.Listener {
     var delegation = setting.getDelegation();
     Optional<SettingsChange.Builder> change;
     if (obstacle.isEmpty() && delegation.getChildDeleted()) {
-      change = Optional.of(SettingsChange.newBuilder().addExpected(setting).addRemove(setting.getKey()));
+      change =
+          Optional.of(SettingsChange.newBuilder().addExpected(setting).addRemove(setting.getKey()));
     } else if (obstacle.equals(delegation.getObstacle())) {
       change = Optional.empty();
     } else {
@@ -193,13 +216,16 @@ public final class DelegationJob implements GroupEvents.Listener {
     return obstacle.isEmpty() ? RECHECK_INTERVAL : OBSTACLE_INTERVAL;
   }
 
-  private static SettingsChange.Builder replacement(Setting setting, UnaryOperator<ManagedDelegation.Builder> edit) {
+  private static SettingsChange.Builder replacement(
+      Setting setting, UnaryOperator<ManagedDelegation.Builder> edit) {
     return SettingsChange.newBuilder()
         .addExpected(setting)
         .addSet(setting.toBuilder().setDelegation(edit.apply(setting.getDelegation().toBuilder())));
   }
 
-  private boolean change(Function<Settings, Optional<SettingsChange.Builder>> decide) throws InterruptedException {
-    return context.settings().tryChange(ParentUpdate.AUTHOR, decide) instanceof SettingsWriter.Outcome.Committed;
+  private boolean change(Function<Settings, Optional<SettingsChange.Builder>> decide)
+      throws InterruptedException {
+    return context.settings().tryChange(ParentUpdate.AUTHOR, decide)
+        instanceof SettingsWriter.Outcome.Committed;
   }
 }

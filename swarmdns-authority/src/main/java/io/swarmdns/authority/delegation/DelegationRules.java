@@ -1,18 +1,18 @@
 package io.swarmdns.authority.delegation;
 
-import io.swarmdns.authority.settings.DelegationSettings;
-import io.swarmdns.proto.SettingKey.Kind;
-import java.util.Optional;
-import io.swarmdns.proto.ParentSide;
 import io.swarmdns.authority.dnssec.ParentZones;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.problem.Remedy;
-import io.swarmdns.proto.Setting;
+import io.swarmdns.authority.settings.DelegationSettings;
 import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.proto.ParentSide;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.system.ShellCommand;
-import java.util.stream.Stream;
 import io.swarmdns.zone.name.ZoneId;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Decides whether the cluster may maintain a delegation.
 public record DelegationRules(ParentZones parents) {
@@ -26,7 +26,9 @@ public record DelegationRules(ParentZones parents) {
     if (!closest.equals(Optional.of(parent))) {
       return Optional.of(
           closest
-              .map(zone -> "the parent zone is now %s; run %s".formatted(zone, ShellCommand.of("swarmctl zone set", child, "--delegate")))
+              .map(zone ->
+                  "the parent zone is now %s; run %s"
+                      .formatted(zone, ShellCommand.of("swarmctl zone set", child, "--delegate")))
               .orElse("the zone has no parent zone in this cluster"));
     }
     if (parents.reveals(parent, child)) {
@@ -41,7 +43,8 @@ public record DelegationRules(ParentZones parents) {
   }
 
   private Optional<String> readOnlyReason(ZoneId parent) {
-    return settings().primarySource(parent).isPresent() || settings().get(Kind.OFFERED_CATALOG, parent).isPresent()
+    return settings().primarySource(parent).isPresent()
+            || settings().get(Kind.OFFERED_CATALOG, parent).isPresent()
         ? Optional.of(parent + " is a secondary zone or a catalog zone, and cannot be changed here")
         : Optional.empty();
   }
@@ -61,8 +64,11 @@ public record DelegationRules(ParentZones parents) {
         .map(obstacle ->
             new Problem(
                     ProblemKind.DELEGATION_BLOCKED,
-                    "the delegation of %s in %s cannot be updated: %s".formatted(child, parent, obstacle),
-                    Remedy.clause("to maintain it by hand, run ", ShellCommand.of("swarmctl zone set", child, "--no-delegate")))
+                    "the delegation of %s in %s cannot be updated: %s"
+                        .formatted(child, parent, obstacle),
+                    Remedy.clause(
+                        "to maintain it by hand, run ",
+                        ShellCommand.of("swarmctl zone set", child, "--no-delegate")))
                 .inZone(child));
   }
 }

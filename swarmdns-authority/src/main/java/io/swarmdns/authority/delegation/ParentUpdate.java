@@ -1,34 +1,34 @@
 package io.swarmdns.authority.delegation;
 
-import java.util.ArrayList;
-import io.swarmdns.zone.store.DerivedData;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.authority.edit.EditOutcome;
-import io.swarmdns.authority.submit.GroupContext;
-import java.util.List;
-import io.swarmdns.proto.ManagedDelegation;
 import io.swarmdns.authority.settings.ManagedRRsets;
+import io.swarmdns.authority.settings.Protection;
+import io.swarmdns.authority.state.ZoneMessages;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.Submissions;
+import io.swarmdns.proto.HistoryRecord.Source;
+import io.swarmdns.proto.ManagedDelegation;
+import io.swarmdns.proto.Refused;
+import io.swarmdns.proto.SubmitRequest;
+import io.swarmdns.proto.ZoneEdit;
+import io.swarmdns.system.ShellCommand;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.DerivedData;
 import io.swarmdns.zone.store.NodeNames;
 import io.swarmdns.zone.store.NodeRRsets;
-import java.util.Optional;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.OwnerNode;
-import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.zone.store.RRsetChange;
-import java.util.random.RandomGenerator;
-import io.swarmdns.zone.text.RecordTypes;
-import io.swarmdns.proto.Refused;
-import io.swarmdns.zone.name.RrType;
-import java.util.Set;
-import io.swarmdns.system.ShellCommand;
-import io.swarmdns.proto.HistoryRecord.Source;
-import io.swarmdns.authority.submit.Submissions;
-import io.swarmdns.proto.SubmitRequest;
-import java.util.TreeSet;
-import io.swarmdns.proto.ZoneEdit;
-import io.swarmdns.zone.name.ZoneId;
-import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.text.RecordTypes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.random.RandomGenerator;
 
 /// Makes a parent zone's records match one managed delegation. Blocks.
 ///
@@ -45,14 +45,22 @@ public record ParentUpdate(GroupContext group, ZoneId child, ManagedDelegation d
   ///
   /// @throws IllegalStateException if the group does not have the parent zone
   public List<RRsetChange> changes() {
-    try (var lease = group.store().lease(parent()).orElseThrow(() -> new IllegalStateException("zone " + parent() + " has just been moved or deleted"))) {
+    try (var lease =
+        group
+            .store()
+            .lease(parent())
+            .orElseThrow(() ->
+                new IllegalStateException(
+                    "zone " + parent() + " has just been moved or deleted"))) {
       var zone = lease.get();
       var lookup = new OwnerLookup(group.store().hasher());
       var changes = new ArrayList<RRsetChange>();
       for (var wanted : wanted(zone, lookup)) {
         var before = DerivedData.rrsets(zone, wanted.owner(), lookup).get(wanted.type());
         var after = wanted.after();
-        if (before == null ? after != null : after == null || !before.isSame(wanted.type(), after)) {
+        if (before == null
+            ? after != null
+            : after == null || !before.isSame(wanted.type(), after)) {
           changes.add(new RRsetChange(wanted.owner(), wanted.type(), before, after));
         }
       }
@@ -69,7 +77,9 @@ public record ParentUpdate(GroupContext group, ZoneId child, ManagedDelegation d
     } else {
       wanted.addAll(ZoneMessages.changes(delegation.getChild().getRrsetsList()));
     }
-    var former = new TreeSet<>(ManagedRRsets.hostsInside(cut, DerivedData.rrsets(zone, cut, lookup).get(RrType.NS)));
+    var former =
+        new TreeSet<>(
+            ManagedRRsets.hostsInside(cut, DerivedData.rrsets(zone, cut, lookup).get(RrType.NS)));
     wanted.stream()
         .filter(rrset -> rrset.type() == RrType.NS)
         .flatMap(rrset -> ManagedRRsets.hosts(rrset.after()))
@@ -100,7 +110,8 @@ public record ParentUpdate(GroupContext group, ZoneId child, ManagedDelegation d
   public Optional<Refused> rejection(List<RRsetChange> changes, RandomGenerator random) {
     return changes.isEmpty()
         ? Optional.empty()
-        : lockRejection(changes).or(() -> group.preview().preview(request(changes, random), _ -> {}));
+        : lockRejection(changes)
+            .or(() -> group.preview().preview(request(changes, random), _ -> {}));
   }
 
   /// Of the guards, only locks apply, because the change of the child zone has already been judged.
@@ -115,11 +126,16 @@ public record ParentUpdate(GroupContext group, ZoneId child, ManagedDelegation d
                 delegation.getParent(),
                 Protection.lock(change.owner(), change.type()) + " is locked",
                 "an owner can run: "
-                    + ShellCommand.of("swarmctl record unlock", parent(), change.owner(), RecordTypes.name(change.type()))));
+                    + ShellCommand.of(
+                        "swarmctl record unlock",
+                        parent(),
+                        change.owner(),
+                        RecordTypes.name(change.type()))));
   }
 
   /// Commits the changes, unless one of their RRsets has changed meanwhile.
-  public EditOutcome submit(List<RRsetChange> changes, RandomGenerator random) throws InterruptedException {
+  public EditOutcome submit(List<RRsetChange> changes, RandomGenerator random)
+      throws InterruptedException {
     var locked = lockRejection(changes);
     return locked.isPresent()
         ? new EditOutcome.Rejected(locked.get())

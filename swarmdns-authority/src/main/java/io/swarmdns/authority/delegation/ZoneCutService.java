@@ -1,20 +1,20 @@
 package io.swarmdns.authority.delegation;
 
-import io.swarmdns.peer.channel.Caller;
-import io.swarmdns.proto.ChildSide;
-import io.swarmdns.peer.channel.GrpcError;
-import io.swarmdns.authority.leader.NodePermissions;
-import java.util.Optional;
-import io.swarmdns.proto.ParentSide;
-import io.swarmdns.authority.dnssec.ParentZones;
-import io.swarmdns.authority.settings.Settings;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
-import java.util.function.Supplier;
+import io.swarmdns.authority.dnssec.ParentZones;
+import io.swarmdns.authority.leader.NodePermissions;
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.peer.channel.Caller;
+import io.swarmdns.peer.channel.GrpcError;
+import io.swarmdns.proto.ChildSide;
+import io.swarmdns.proto.ParentSide;
 import io.swarmdns.proto.ZoneCutRequest;
 import io.swarmdns.proto.ZoneCutsGrpc;
 import io.swarmdns.zone.name.ZoneId;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Serves both sides of a delegation to the nodes that do not hold the zone's placement group.
 public final class ZoneCutService extends ZoneCutsGrpc.ZoneCutsImplBase {
@@ -32,15 +32,18 @@ public final class ZoneCutService extends ZoneCutsGrpc.ZoneCutsImplBase {
 
   @Override
   public void readParent(ZoneCutRequest request, StreamObserver<ParentSide> observer) {
-    reply(request.getParent(), observer, (zones, parent) -> {
-      var child = ZoneId.parse(request.getChild());
-      if (!child.origin().isAtOrBelow(parent.origin())) {
-        throw new IllegalArgumentException(child + " is not below " + parent);
-      }
-      return request.getCheckServers()
-          ? zones.sides().published(parent, child)
-          : zones.sides().held(parent, child).orElseThrow(ZoneCutService::notHeld);
-    });
+    reply(
+        request.getParent(),
+        observer,
+        (zones, parent) -> {
+          var child = ZoneId.parse(request.getChild());
+          if (!child.origin().isAtOrBelow(parent.origin())) {
+            throw new IllegalArgumentException(child + " is not below " + parent);
+          }
+          return request.getCheckServers()
+              ? zones.sides().published(parent, child)
+              : zones.sides().held(parent, child).orElseThrow(ZoneCutService::notHeld);
+        });
   }
 
   @Override
@@ -56,7 +59,10 @@ public final class ZoneCutService extends ZoneCutsGrpc.ZoneCutsImplBase {
     try {
       var zone = ZoneId.parse(origin);
       var zones =
-          parents.get().filter(it -> it.sides().heldGroup().apply(zone).isPresent()).orElseThrow(ZoneCutService::notHeld);
+          parents
+              .get()
+              .filter(it -> it.sides().heldGroup().apply(zone).isPresent())
+              .orElseThrow(ZoneCutService::notHeld);
       requireAccess(zones.sides().locator().settings().get(), zone);
       observer.onNext(read.from(zones, zone));
       observer.onCompleted();
@@ -75,7 +81,8 @@ public final class ZoneCutService extends ZoneCutsGrpc.ZoneCutsImplBase {
   private static void requireAccess(Settings settings, ZoneId zone) {
     var caller = Caller.currentNode();
     boolean isInternal = !zone.isInDefaultView() || settings.isPrivate(zone);
-    if (caller.isEmpty() || (isInternal && NodePermissions.isRestricted(settings, caller.get().name()))) {
+    if (caller.isEmpty()
+        || (isInternal && NodePermissions.isRestricted(settings, caller.get().name()))) {
       throw GrpcError.of(Status.PERMISSION_DENIED, "only primary nodes may read an internal zone");
     }
   }

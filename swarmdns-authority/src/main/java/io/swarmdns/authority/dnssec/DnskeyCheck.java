@@ -1,8 +1,7 @@
 package io.swarmdns.authority.dnssec;
 
-import io.swarmdns.proto.ParentSide.LaggingServer;
-import io.swarmdns.authority.client.RRsetClient.Result;
 import io.swarmdns.authority.client.RRsetClient;
+import io.swarmdns.authority.client.RRsetClient.Result;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.authority.dnssec.keys.ZoneKeys;
@@ -11,6 +10,7 @@ import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.tsig.TsigSharedKey;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.KeysAtServer;
+import io.swarmdns.proto.ParentSide.LaggingServer;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
@@ -34,8 +34,8 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Checks which DNSKEY, CDS and DS records a zone's name servers serve. Queries only the cluster's own
-/// nodes, the configured secondary servers and the configured servers of other signers. Blocks.
+/// Checks which DNSKEY, CDS and DS records a zone's name servers serve. Queries only the cluster's
+/// own nodes, the configured secondary servers and the configured servers of other signers. Blocks.
 ///
 /// @param nodes supplies the DNS addresses of the live nodes, by node name
 /// @param client the client for all queries
@@ -137,12 +137,14 @@ public record DnskeyCheck(
     return concurrently(questions);
   }
 
-  /// Returns the secondary servers of a parent zone that may serve another DS RRset for a child zone.
+  /// Returns the secondary servers of a parent zone that may serve another DS RRset for a child
+  /// zone.
   List<LaggingServer> withOtherDs(ZoneId parent, DomainName child, Result wanted)
       throws InterruptedException {
     var questions = new ArrayList<Callable<Optional<LaggingServer>>>();
     for (var server : NotifySet.of(cluster.get()).of(parent)) {
-      var key = server.options().keyFor(parent).flatMap(name -> TsigSharedKey.of(cluster.get(), name));
+      var key =
+          server.options().keyFor(parent).flatMap(name -> TsigSharedKey.of(cluster.get(), name));
       questions.add(() -> withOtherDs(server.address(), key, parent.origin(), child, wanted));
     }
     return concurrently(questions).stream().flatMap(Optional::stream).toList();
@@ -151,7 +153,11 @@ public record DnskeyCheck(
   /// As for a zone's own keys, an error proves that the server has no stale records, but silence
   /// does not.
   private Optional<LaggingServer> withOtherDs(
-      ServerAddress server, Optional<TsigSharedKey> key, DomainName parent, DomainName child, Result wanted) {
+      ServerAddress server,
+      Optional<TsigSharedKey> key,
+      DomainName parent,
+      DomainName child,
+      Result wanted) {
     var lagging = LaggingServer.newBuilder().setServer(server.toString());
     try {
       if (client.query(server, key, parent, RrType.SOA).records().isEmpty()) {

@@ -1,11 +1,11 @@
 package io.swarmdns.authority.dnssec;
 
+import io.swarmdns.authority.client.RRsetClient.Result;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import io.swarmdns.authority.client.RRsetClient.Result;
 import java.util.stream.Stream;
-import io.swarmdns.zone.name.ZoneId;
 
 /// The result of a DS lookup. Both lists are empty if there is no source for the DS records.
 ///

@@ -1,6 +1,5 @@
 package io.swarmdns.authority.dnssec;
 
-import java.util.stream.Stream;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.dnssec.keys.ZoneKeys;
 import io.swarmdns.authority.problem.Problem;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Compares a zone's keys with the DS records that its parent is known to publish. The records are
 /// known from a lookup, or by key tag only from an operator's confirmation.
@@ -58,12 +58,18 @@ public record KnownDs(ZoneId id, SignedZone zone) {
   /// Returns the RDATA of the DS records that the parent should have, including those of other
   /// signers (RFC 8901). Empty until one of the zone's own keys is ready.
   public List<byte[]> required() {
-    var own = zone.getKeysList().stream().filter(ZoneKeys::needsDs).map(ZoneKeys::dnskeyRdata).toList();
+    var own =
+        zone.getKeysList().stream().filter(ZoneKeys::needsDs).map(ZoneKeys::dnskeyRdata).toList();
     if (own.isEmpty() || zone.getEnding()) {
       return List.of();
     }
-    var foreign = zone.getForeignKeysList().stream().map(ByteString::toByteArray).filter(KeyData::isEntryPoint);
-    return Stream.concat(own.stream(), foreign).map(key -> KeyData.delegation(id.origin(), key)).toList();
+    var foreign =
+        zone.getForeignKeysList().stream()
+            .map(ByteString::toByteArray)
+            .filter(KeyData::isEntryPoint);
+    return Stream.concat(own.stream(), foreign)
+        .map(key -> KeyData.delegation(id.origin(), key))
+        .toList();
   }
 
   /// Whether a lookup has returned news. The absence of DS records is news only if some were known,

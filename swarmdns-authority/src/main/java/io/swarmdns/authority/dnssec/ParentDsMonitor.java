@@ -1,10 +1,10 @@
 package io.swarmdns.authority.dnssec;
 
-import io.swarmdns.proto.ParentLag;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.proto.ParentLag;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningPolicy;
 import io.swarmdns.system.NodeClock;
@@ -48,7 +48,8 @@ public final class ParentDsMonitor {
 
   /// Returns the signing state with the parent's current DS records. Returns `setting` itself if no
   /// lookup is due, or if the parent's servers fail or disagree. Blocks.
-  public SignedZone update(ZoneId zone, SignedZone setting, SigningPolicy policy) throws InterruptedException {
+  public SignedZone update(ZoneId zone, SignedZone setting, SigningPolicy policy)
+      throws InterruptedException {
     boolean waits = KeyRollover.waitsForParent(setting) || !setting.getRefusal().isEmpty();
     var last = lastLookups.get(zone);
     int inputs = Objects.hash(setting.getKeysList(), policy.getParentsList());

@@ -2,27 +2,27 @@ package io.swarmdns.authority.dnssec;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Channel;
-import io.swarmdns.zone.store.DerivedData;
-import io.swarmdns.zone.name.DomainName;
-import java.time.Duration;
-import java.util.function.Function;
-import io.swarmdns.authority.submit.GroupContext;
+import io.grpc.StatusRuntimeException;
+import io.swarmdns.authority.client.RRsetClient.Result;
 import io.swarmdns.authority.jobs.HolderCalls;
-import java.util.function.IntFunction;
-import java.util.List;
-import java.util.Optional;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.ZoneLocator;
+import io.swarmdns.proto.ParentSide;
+import io.swarmdns.proto.ZoneCutRequest;
+import io.swarmdns.proto.ZoneCutsGrpc;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.DerivedData;
 import io.swarmdns.zone.store.OverlayRules;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.OwnerNode;
-import io.swarmdns.proto.ParentSide;
-import io.swarmdns.authority.client.RRsetClient.Result;
-import io.swarmdns.zone.name.RrType;
-import io.grpc.StatusRuntimeException;
-import io.swarmdns.proto.ZoneCutRequest;
-import io.swarmdns.proto.ZoneCutsGrpc;
-import io.swarmdns.zone.name.ZoneId;
-import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.zone.store.ZoneVersion;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.IntFunction;
 
 /// Reads the data that a parent zone of this cluster has at the name of a child zone.
 ///
@@ -87,8 +87,8 @@ public record ParentSides(
     return held(parent, child).orElseGet(() -> call(request(parent, child).build(), READ_TIMEOUT));
   }
 
-  /// Like [#committed], but also lists the holders and the secondary servers of the parent zone that
-  /// may serve another DS RRset.
+  /// Like [#committed], but also lists the holders and the secondary servers of the parent zone
+  /// that may serve another DS RRset.
   public ParentSide published(ZoneId parent, ZoneId child) throws InterruptedException {
     var group = heldGroup.apply(parent);
     if (group.isEmpty()) {

@@ -1,40 +1,27 @@
 package io.swarmdns.authority.dnssec;
 
-import io.swarmdns.authority.settings.DelegationSettings;
-import io.swarmdns.proto.ParentSide.LaggingServer;
-import io.swarmdns.proto.ParentSide;
-import io.swarmdns.authority.settings.Settings;
-import com.google.protobuf.ByteString;
-import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.client.RRsetClient.Result;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.problem.Remedy;
+import io.swarmdns.authority.settings.DelegationSettings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.settings.ViewSettings;
-import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.ZoneLocator;
-import io.swarmdns.proto.View;
+import io.swarmdns.proto.ParentSide;
+import io.swarmdns.proto.ParentSide.LaggingServer;
 import io.swarmdns.proto.ZoneSigning;
 import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.DomainName;
-import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
-import io.swarmdns.zone.store.NodeRRsets;
-import io.swarmdns.zone.store.OwnerLookup;
-import io.swarmdns.zone.store.OwnerNode;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Looks up a zone's DS records and delegation in its parent. The parent is either a zone of this
@@ -47,7 +34,8 @@ public record ParentZones(ParentSides sides, Predicate<ZoneId> isPrivate) {
 
   /// Returns the lookups for a previewed zone, whose privacy the settings do not know yet.
   public ParentZones forProposed(ZoneVersion zone) {
-    return new ParentZones(sides, id -> id.equals(zone.id()) ? zone.isPrivate() : isPrivate.test(id));
+    return new ParentZones(
+        sides, id -> id.equals(zone.id()) ? zone.isPrivate() : isPrivate.test(id));
   }
 
   private ZoneLocator locator() {
@@ -87,7 +75,10 @@ public record ParentZones(ParentSides sides, Predicate<ZoneId> isPrivate) {
     try {
       return id.isEmpty()
           ? lookUp(zone, Optional.empty(), servers)
-          : lookUp(zone, Optional.of(new LocalParent(id.get(), sides.published(id.get(), zone))), servers);
+          : lookUp(
+              zone,
+              Optional.of(new LocalParent(id.get(), sides.published(id.get(), zone))),
+              servers);
     } catch (IllegalStateException e) {
       return DsLookup.failed(String.valueOf(e.getMessage()));
     }
@@ -99,7 +90,9 @@ public record ParentZones(ParentSides sides, Predicate<ZoneId> isPrivate) {
     var lookup = ds(known.id(), servers);
     boolean isChanged =
         lookup.answers().stream().anyMatch(answer -> known.differsFrom(answer.records()));
-    return isChanged && enclosing(known.id()).isPresent() ? publishedDs(known.id(), servers) : lookup;
+    return isChanged && enclosing(known.id()).isPresent()
+        ? publishedDs(known.id(), servers)
+        : lookup;
   }
 
   /// A signed parent in this cluster is authoritative, so the named servers may then fail: a policy
@@ -154,11 +147,9 @@ public record ParentZones(ParentSides sides, Predicate<ZoneId> isPrivate) {
         .orElse(status);
   }
 
-  
-
   /// Returns the parent that the zone's clients see. Only a private zone can have a private parent.
   public Optional<ZoneId> enclosing(ZoneId zone) {
- var settings = settings();
+    var settings = settings();
     Predicate<ZoneId> isVisible = id -> isPrivate.test(zone) || !isPrivate.test(id);
     return zone.origin()
         .parent()
@@ -189,8 +180,8 @@ public record ParentZones(ParentSides sides, Predicate<ZoneId> isPrivate) {
   public Optional<Problem> missingDelegation(ZoneId zone) {
     return localParent(zone)
         .filter(parent -> !parent.delegates())
-        .filter(parent ->
-            parent.side().getSigned() || settings().signedZone(parent.zone()).isPresent())
+        .filter(
+            parent -> parent.side().getSigned() || settings().signedZone(parent.zone()).isPresent())
         .map(parent ->
             new Problem(
                     ProblemKind.MISSING_DELEGATION,
@@ -232,9 +223,7 @@ public record ParentZones(ParentSides sides, Predicate<ZoneId> isPrivate) {
   /// Returns the warnings of [#missingDelegation] for the zones at or below a zone, in every view
   /// that may see that zone.
   public Stream<String> missingDelegations(ZoneId top) {
- return below(top)
-        .flatMap(zone -> missingDelegation(zone).stream())
-        .map(Problem::text);
+    return below(top).flatMap(zone -> missingDelegation(zone).stream()).map(Problem::text);
   }
 
   /// Returns the warnings for all zones that their parents should delegate. Omits those that only
@@ -256,7 +245,8 @@ public record ParentZones(ParentSides sides, Predicate<ZoneId> isPrivate) {
 
   /// Omits a zone that shares its delegation with the default view's zone, such as an overlay.
   private Stream<ZoneId> children() {
-    return locator().names()
+    return locator()
+        .names()
         .filter(zone -> zone.isInDefaultView() || !exists(ZoneId.of(zone.origin())));
   }
 }

@@ -1,6 +1,5 @@
 package io.swarmdns.authority.edit;
 
-import io.swarmdns.zone.store.ZonemdRecords;
 import io.swarmdns.authority.state.AutomaticChanges;
 import io.swarmdns.authority.state.ChangeSources;
 import io.swarmdns.authority.state.GroupContents;
@@ -18,6 +17,7 @@ import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.Soa;
 import io.swarmdns.zone.store.UpdatedRRsets;
 import io.swarmdns.zone.store.ZoneNotes;
+import io.swarmdns.zone.store.ZonemdRecords;
 import io.swarmdns.zone.text.RecordTypes;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,9 +1,9 @@
 package io.swarmdns.authority.edit;
 
-import io.swarmdns.proto.HistoryRecord.Source;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.GroupContents;
+import io.swarmdns.proto.HistoryRecord.Source;
 import io.swarmdns.proto.Refused.Kind;
 import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.RrType;

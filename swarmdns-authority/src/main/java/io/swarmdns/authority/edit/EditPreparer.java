@@ -1,8 +1,5 @@
 package io.swarmdns.authority.edit;
 
-import java.util.Objects;
-import io.swarmdns.zone.store.ZoneResult;
-import io.swarmdns.zone.store.UnsignedZonemd;
 import com.google.protobuf.MessageLite;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
@@ -11,7 +8,10 @@ import io.swarmdns.proto.FinishedChangeset;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.store.Proposal;
 import io.swarmdns.zone.store.Refusal;
+import io.swarmdns.zone.store.UnsignedZonemd;
+import io.swarmdns.zone.store.ZoneResult;
 import java.time.InstantSource;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;

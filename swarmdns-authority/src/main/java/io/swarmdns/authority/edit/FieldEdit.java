@@ -47,12 +47,12 @@ public final class FieldEdit {
   private final ZoneVersion zone;
   private final ZoneFields fields;
   private final ManagedRRsets managed;
- private final DomainName contact;
+  private final DomainName contact;
   private int keptRRsets;
 
   public FieldEdit(ZoneVersion zone, ZoneFields fields, Settings cluster) throws ChangesetRefused {
- this.zone = zone;
- managed = new ManagedRRsets(cluster, zone.id());
+    this.zone = zone;
+    managed = new ManagedRRsets(cluster, zone.id());
     this.fields = fields;
     if (fields.equals(ZoneFields.getDefaultInstance())) {
       throw new ChangesetRefused(
@@ -141,7 +141,7 @@ public final class FieldEdit {
   private boolean keepsTtl(DomainName owner, int type) {
     return RrType.isPseudo(type)
         || DynamicMarks.has(zone, owner, type)
- || managed.contains(owner, type)
+        || managed.contains(owner, type)
         || zone.notes().at(owner).containsKey(NoteKind.TIMED.on(type))
         || OverlayRules.isInherited(zone, owner, type);
   }

@@ -59,7 +59,7 @@ public final class GuardedAuthors {
       }
       case ZONE_FILE -> Channel.FILE;
       case PRIMARY_SERVER -> Channel.TRANSFER;
-      
+
       case MOVE, CATALOG, SIGNER, DERIVATION, DELEGATION, RECOVERY, RESTORE -> Channel.CLUSTER;
     };
   }

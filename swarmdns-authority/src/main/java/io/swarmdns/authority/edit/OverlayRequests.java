@@ -1,6 +1,5 @@
 package io.swarmdns.authority.edit;
 
-import io.swarmdns.zone.store.UnsignedZonemd;
 import io.swarmdns.authority.edit.ZoneEditRequest.FullZone;
 import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.proto.Refused.Kind;
@@ -10,6 +9,7 @@ import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.OverlayBuilder;
 import io.swarmdns.zone.store.SerialArithmetic;
+import io.swarmdns.zone.store.UnsignedZonemd;
 import io.swarmdns.zone.store.ZoneVersion;
 
 /// Completes and checks the requests that create an overlay zone or replace one as a whole.

@@ -1,16 +1,16 @@
 package io.swarmdns.authority.edit;
 
-import io.swarmdns.authority.settings.ManagedRRsets;
-import java.util.Objects;
-import io.swarmdns.zone.text.RecordTypes;
-import io.swarmdns.proto.HistoryRecord.Source;
-import io.swarmdns.zone.store.ZoneResult;
 import com.google.protobuf.MessageLite;
+import io.swarmdns.authority.settings.ManagedRRsets;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.FinishedChangeset;
+import io.swarmdns.proto.HistoryRecord.Source;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.store.Proposal;
+import io.swarmdns.zone.store.ZoneResult;
+import io.swarmdns.zone.text.RecordTypes;
+import java.util.Objects;
 import java.util.Optional;
 
 /// The checks of an edit's result that its commit and its preview share.

@@ -1,9 +1,9 @@
 package io.swarmdns.authority.edit;
 
-import io.swarmdns.authority.settings.ManagedRRsets;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.acl.ApiKeyScope;
 import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.ManagedRRsets;
 import io.swarmdns.authority.state.AutomaticChanges;
 import io.swarmdns.authority.state.ChangeSources;
 import io.swarmdns.authority.state.GroupContents;
@@ -105,7 +105,10 @@ record RequestTranslator(GroupContents state, EditPolicy policy) {
       case ZoneEditRequest.RollBack rollBack -> {
         int serial = new ChangeSelector(state, request, zone).targetSerial(rollBack);
         var managed = new ManagedRRsets(state.clusterSettings(), zone);
-        var changes = rollBack(zone, serial).stream().filter(it -> !managed.contains(it.owner(), it.type())).toList();
+        var changes =
+            rollBack(zone, serial).stream()
+                .filter(it -> !managed.contains(it.owner(), it.type()))
+                .toList();
         var marks = new ChangeUndo(state, zone).marksAt(serial);
         yield reversal(request, edit, new ChangeUndo.Reversal(changes, marks));
       }
@@ -170,7 +173,8 @@ record RequestTranslator(GroupContents state, EditPolicy policy) {
     try (var zone = state.lease(id).orElse(null)) {
       return zone == null
           ? List.of()
-          : new FieldEdit(zone.get(), fields, state.clusterSettings()).operations(new OwnerLookup(state.hasher()));
+          : new FieldEdit(zone.get(), fields, state.clusterSettings())
+              .operations(new OwnerLookup(state.hasher()));
     }
   }
 

@@ -1,11 +1,5 @@
 package io.swarmdns.authority.edit;
 
-import java.util.function.Consumer;
-import java.util.List;
-import io.swarmdns.zone.store.SavedZone;
-import io.swarmdns.zone.store.UnsignedZonemd;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import io.swarmdns.authority.edit.ZoneEditRequest.FullZone;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.AutomaticChanges;
@@ -15,8 +9,14 @@ import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.zone.steer.HealthCheck.Reach;
 import io.swarmdns.zone.store.NoteRule;
+import io.swarmdns.zone.store.SavedZone;
+import io.swarmdns.zone.store.UnsignedZonemd;
 import io.swarmdns.zone.store.ZoneVersion;
+import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Turns each whole zone of a request into the version that is stored. Runs on the leader, and
 /// blocks while a zone is signed.

@@ -1,10 +1,10 @@
 package io.swarmdns.authority.jobs;
 
 import io.grpc.Channel;
-import java.util.function.Function;
-import java.util.List;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.zone.name.ZoneId;
+import java.util.List;
+import java.util.function.Function;
 
 /// Calls the nodes that hold a placement group, which this node does not hold.
 public final class HolderCalls {

@@ -1,11 +1,10 @@
 package io.swarmdns.authority.ptr;
 
-import io.swarmdns.authority.jobs.HolderCalls;
 import com.google.protobuf.ByteString;
 import io.grpc.Channel;
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
+import io.swarmdns.authority.jobs.HolderCalls;
 import io.swarmdns.authority.leader.NodePermissions;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.peer.channel.Caller;
@@ -84,17 +83,20 @@ public final class ForwardZoneService extends ForwardZonesGrpc.ForwardZonesImplB
             .setOrigin(zone.toString())
             .setKnownDigest(known.map(ForwardZone::digest).orElse(ByteString.EMPTY))
             .build();
-    return HolderCalls.first(nodes, zone, node -> {
-      var pieces =
-          ForwardZonesGrpc.newBlockingStub(node)
-              .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-              .listAddresses(request);
-      var header = pieces.next();
-      var addresses = new ArrayList<HostAddress>();
-      pieces.forEachRemaining(piece -> addresses.addAll(piece.getAddressesList()));
-      return known
-          .filter(it -> it.digest().equals(header.getDigest()))
-          .orElseGet(() -> ForwardZone.of(header.getDigest(), header.getPrivate(), addresses));
-    });
+    return HolderCalls.first(
+        nodes,
+        zone,
+        node -> {
+          var pieces =
+              ForwardZonesGrpc.newBlockingStub(node)
+                  .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                  .listAddresses(request);
+          var header = pieces.next();
+          var addresses = new ArrayList<HostAddress>();
+          pieces.forEachRemaining(piece -> addresses.addAll(piece.getAddressesList()));
+          return known
+              .filter(it -> it.digest().equals(header.getDigest()))
+              .orElseGet(() -> ForwardZone.of(header.getDigest(), header.getPrivate(), addresses));
+        });
   }
 }

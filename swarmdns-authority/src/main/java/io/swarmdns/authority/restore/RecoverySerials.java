@@ -1,9 +1,5 @@
 package io.swarmdns.authority.restore;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import io.swarmdns.zone.store.ZoneResult;
-import io.swarmdns.zone.store.UnsignedZonemd;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.GroupState;
@@ -15,6 +11,8 @@ import io.swarmdns.proto.LogEntry;
 import io.swarmdns.zone.canonical.SerialChange;
 import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.SerialArithmetic;
+import io.swarmdns.zone.store.UnsignedZonemd;
+import io.swarmdns.zone.store.ZoneResult;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -22,6 +20,8 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Raises the serials of a placement group that is recovered from a copy which may lack
 /// acknowledged changes. A secondary server that has a lost serial would otherwise stop

@@ -1,16 +1,5 @@
 package io.swarmdns.authority.restore;
 
-import io.swarmdns.zone.store.VersionStamp;
-import io.swarmdns.zone.store.SavedZone;
-import io.swarmdns.zone.store.RRsetChange;
-import io.swarmdns.zone.name.NameHash;
-import io.swarmdns.zone.canonical.CanonicalZoneWriter;
-import io.swarmdns.zone.canonical.CanonicalZoneReader;
-import io.swarmdns.zone.canonical.StreamedZonemd;
-import java.nio.ByteBuffer;
-import io.swarmdns.zone.store.UnsignedZonemd;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.swarmdns.authority.state.SnapshotPartSink;
@@ -19,15 +8,26 @@ import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.HistoryRecord.Source;
 import io.swarmdns.proto.SnapshotPart;
 import io.swarmdns.proto.SnapshotZone;
+import io.swarmdns.zone.canonical.CanonicalZoneReader;
+import io.swarmdns.zone.canonical.CanonicalZoneWriter;
 import io.swarmdns.zone.canonical.SerialChange;
 import io.swarmdns.zone.canonical.StreamedApex;
+import io.swarmdns.zone.canonical.StreamedZonemd;
+import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.SavedZone;
+import io.swarmdns.zone.store.UnsignedZonemd;
+import io.swarmdns.zone.store.VersionStamp;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Assigns new SOA serials to zones while they are copied from one snapshot to another, and records
 /// the restore in each zone's history. Only a zone's apex is buffered in memory, not the whole

@@ -1,6 +1,5 @@
 package io.swarmdns.authority.settings;
 
-import java.util.function.Predicate;
 import io.swarmdns.proto.ManagedDelegation;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// The delegations that the cluster maintains. Each is a setting of the child zone.

@@ -1,19 +1,19 @@
 package io.swarmdns.authority.settings;
 
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.system.ShellCommand;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.store.UpdatedRRsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
-import io.swarmdns.zone.store.RRsetData;
-import io.swarmdns.zone.name.RrType;
-import io.swarmdns.proto.Setting;
-import io.swarmdns.system.ShellCommand;
 import java.util.stream.Stream;
-import io.swarmdns.zone.store.UpdatedRRsets;
-import io.swarmdns.zone.name.ZoneId;
+import org.jspecify.annotations.Nullable;
 
 /// The RRsets of a parent zone that the cluster maintains for its child zones. They include the
 /// RRsets that must not exist, such as the DS RRset of an unsigned child zone.
@@ -64,9 +64,9 @@ public record ManagedRRsets(Settings settings, ZoneId parent) {
   }
 
   public static Stream<DomainName> hosts(@Nullable RRsetData servers) {
-    return Stream.ofNullable(servers)
-        .flatMap(rrset -> rrset.records().stream())
-        .map(rdata -> DomainName.ofWire(rdata, 0, rdata.length));
+    return servers == null
+        ? Stream.empty()
+        : servers.records().stream().map(rdata -> DomainName.ofWire(rdata, 0, rdata.length));
   }
 
   /// Returns the advice for an author who has tried to change a managed RRset.

@@ -186,7 +186,9 @@ public final class SettingKinds {
               .affects(Effect.EDITS)
               .audit(SettingTexts::delegation, "zone %s has no managed delegation any longer")
               .exported(
-                  SettingExports::delegation, called("zone"), _ -> AccessRole.PERMITS,
+                  SettingExports::delegation,
+                  called("zone"),
+                  _ -> AccessRole.PERMITS,
                   AccessWidening.NEVER);
       case BACKUP_RECIPIENT ->
           new SettingKind(Restore.REVOCABLE, FeatureLevel.FIRST)

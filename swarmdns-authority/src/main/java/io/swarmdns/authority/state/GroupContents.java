@@ -1,6 +1,5 @@
 package io.swarmdns.authority.state;
 
-import io.swarmdns.zone.store.UnsignedZonemd;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.health.Verdict;
 import io.swarmdns.authority.settings.DeletedZoneKeys;
@@ -18,6 +17,7 @@ import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.SerialArithmetic;
+import io.swarmdns.zone.store.UnsignedZonemd;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.nio.file.Path;

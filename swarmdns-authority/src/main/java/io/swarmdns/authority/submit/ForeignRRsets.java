@@ -30,7 +30,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /// The RRsets of other writers, which an import leaves unchanged: the dynamic ones, those that
-/// match an ignore pattern, and those of timed changes and managed delegations. Serves one attempt of an import.
+/// match an ignore pattern, and those of timed changes and managed delegations. Serves one attempt
+/// of an import.
 final class ForeignRRsets {
   private static final String HAS_TIMED_CHANGE =
       "this name has a timed change, which you can confirm or cancel";
@@ -38,7 +39,7 @@ final class ForeignRRsets {
   private final ImportHeader header;
   private final NameHash hasher;
   private final IgnorePatterns patterns;
- private final ManagedImport managed;
+  private final ManagedImport managed;
   private final Set<TextProblem> remarks = new LinkedHashSet<>();
   private List<RRsetChange> ignored = List.of();
   private Optional<TimedImport> timed = Optional.empty();
@@ -55,7 +56,7 @@ final class ForeignRRsets {
   ForeignRRsets(ZoneId zone, ImportHeader header, Settings cluster, NameHash hasher) {
     this.header = header;
     this.hasher = hasher;
- managed = new ManagedImport(header, cluster, hasher);
+    managed = new ManagedImport(header, cluster, hasher);
     patterns =
         header.getStoredIgnore()
             ? IgnorePatterns.stored(cluster, zone)
@@ -179,7 +180,7 @@ final class ForeignRRsets {
             dynamic,
             "dynamic updates have written to this name, and only swarmctl apply --overwrite-dynamic replaces their records")
         .or(() -> conflict(merged, ignored, "this name has ignored records"))
-.or(() -> conflict(merged, managed.changes(), "this name has a managed delegation"))
+        .or(() -> conflict(merged, managed.changes(), "this name has a managed delegation"))
         .or(() ->
             timed
                 .flatMap(TimedImport::conflict)
@@ -208,7 +209,7 @@ final class ForeignRRsets {
     var all = new HashSet<>(timed.map(TimedImport::unapplied).orElse(Set.of()));
     contradicted.forEach(rrset -> all.add(new UpdatedRRsets.Key(rrset.owner(), rrset.type())));
     all.addAll(managed.unapplied());
- return all.size();
+    return all.size();
   }
 
   int contradictedCount() {
@@ -226,7 +227,7 @@ final class ForeignRRsets {
   List<TextProblem> warnings() {
     var warnings = new ArrayList<>(remarks);
     dynamicWarning().ifPresent(warnings::add);
- managed.warning().ifPresent(warnings::add);
+    managed.warning().ifPresent(warnings::add);
     timed.ifPresent(it -> warnings.addAll(it.warnings()));
     return warnings;
   }

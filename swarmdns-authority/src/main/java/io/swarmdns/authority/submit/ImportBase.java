@@ -1,6 +1,5 @@
 package io.swarmdns.authority.submit;
 
-import io.swarmdns.zone.store.UnsignedZonemd;
 import io.swarmdns.authority.edit.ZoneCreationChecks;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
@@ -19,6 +18,7 @@ import io.swarmdns.zone.store.OverlayRules;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.SavedZone;
 import io.swarmdns.zone.store.Soa;
+import io.swarmdns.zone.store.UnsignedZonemd;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.ExportComments;
@@ -233,7 +233,8 @@ public final class ImportBase implements AutoCloseable {
     boolean maintainsZonemd = state.primarySource(zone).isEmpty();
     compareWithZonemd(
         text,
-        change -> (maintainsZonemd && UnsignedZonemd.explains(change, text)) || visitor.test(change));
+        change ->
+            (maintainsZonemd && UnsignedZonemd.explains(change, text)) || visitor.test(change));
   }
 
   /// Like [#compare], but includes the file's digest, which a large zone keeps if it is correct.
@@ -304,7 +305,10 @@ public final class ImportBase implements AutoCloseable {
   ZoneVersion merge(ZoneVersion text, ZoneAnnotations annotations) {
     var merged =
         version()
-            .map(current -> isZoneStream ? foreign.addToRestored(text, current) : foreign.addTo(text, current, annotations))
+            .map(current ->
+                isZoneStream
+                    ? foreign.addToRestored(text, current)
+                    : foreign.addTo(text, current, annotations))
             .orElse(text);
     return annotations.applyTo(merged, foreign.patterns(), store.hasher());
   }

@@ -1,6 +1,5 @@
 package io.swarmdns.authority.submit;
 
-import io.swarmdns.zone.store.ZonemdRecords;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.zone.name.RrType;
@@ -8,6 +7,7 @@ import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.Soa;
 import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.store.ZonemdRecords;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Comparator;

@@ -1,34 +1,35 @@
 package io.swarmdns.authority.submit;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
 import io.swarmdns.authority.settings.DelegationSettings;
-import io.swarmdns.zone.store.DerivedData;
-import io.swarmdns.zone.name.DomainName;
-import io.swarmdns.proto.ImportHeader;
-import java.util.LinkedHashMap;
-import java.util.List;
 import io.swarmdns.authority.settings.ManagedRRsets;
-import java.util.Map;
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.proto.ImportHeader;
+import io.swarmdns.proto.TextProblem;
+import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.DerivedData;
 import io.swarmdns.zone.store.NoteKind;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
 import io.swarmdns.zone.store.OverlayRules;
 import io.swarmdns.zone.store.OwnerLookup;
-import java.util.function.Predicate;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
-import io.swarmdns.zone.text.RecordTypes;
-import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.SavedZone;
-import java.util.Set;
-import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.proto.TextProblem;
 import io.swarmdns.zone.store.UpdatedRRsets;
-import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.text.RecordTypes;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
 /// Keeps the RRsets of managed delegations in an import or a restore. Other data for them is no
 /// drift, because an export becomes outdated at the next key rollover. Serves one attempt.
 final class ManagedImport {
@@ -74,7 +75,8 @@ final class ManagedImport {
   }
 
   /// Prevents a gap in an existing delegation that the cluster is about to take over.
-  private void keepOmitted(ZoneId child, ZoneVersion text, ZoneVersion current, OwnerLookup lookup) {
+  private void keepOmitted(
+      ZoneId child, ZoneVersion text, ZoneVersion current, OwnerLookup lookup) {
     var cut = child.origin();
     if (cut.equals(current.origin())
         || !cut.isAtOrBelow(current.origin())
@@ -88,30 +90,43 @@ final class ManagedImport {
       keys.add(new UpdatedRRsets.Key(host, RrType.A));
       keys.add(new UpdatedRRsets.Key(host, RrType.AAAA));
     }
-    keys.stream().filter(key -> data(text, key, lookup) == null).forEach(key -> kept.put(key, child));
+    keys.stream()
+        .filter(key -> data(text, key, lookup) == null)
+        .forEach(key -> kept.put(key, child));
   }
 
-  private static @Nullable RRsetData data(ZoneVersion zone, UpdatedRRsets.Key key, OwnerLookup lookup) {
+  private static @Nullable RRsetData data(
+      ZoneVersion zone, UpdatedRRsets.Key key, OwnerLookup lookup) {
     return DerivedData.rrsets(zone, key.owner(), lookup).get(key.type());
   }
 
-  private void keep(UpdatedRRsets.Key key, ZoneVersion text, ZoneVersion current, OwnerLookup lookup) {
+  private void keep(
+      UpdatedRRsets.Key key, ZoneVersion text, ZoneVersion current, OwnerLookup lookup) {
     var inFile = data(text, key, lookup);
     var served = data(current, key, lookup);
-    boolean isSame = inFile == null || served == null ? inFile == null && served == null : inFile.isSame(key.type(), served);
+    boolean isSame =
+        inFile == null || served == null
+            ? inFile == null && served == null
+            : inFile.isSame(key.type(), served);
     if (!isSame && (inFile != null || header.getEditedExport())) {
       differing.add(key);
     }
     if (header.getZoneStream()) {
       int mark = NoteKind.OVERRIDE.on(key.type());
-      change(key.owner(), mark, text.notes().at(key.owner()).get(mark), current.notes().at(key.owner()).get(mark));
+      change(
+          key.owner(),
+          mark,
+          text.notes().at(key.owner()).get(mark),
+          current.notes().at(key.owner()).get(mark));
     }
     // In the file of an overlay, an RRset is inherited by its absence.
-    boolean isInherited = !header.getZoneStream() && OverlayRules.isInherited(current, key.owner(), key.type());
+    boolean isInherited =
+        !header.getZoneStream() && OverlayRules.isInherited(current, key.owner(), key.type());
     change(key.owner(), key.type(), inFile, isInherited ? null : served);
   }
 
-  private void change(DomainName owner, int type, @Nullable RRsetData from, @Nullable RRsetData to) {
+  private void change(
+      DomainName owner, int type, @Nullable RRsetData from, @Nullable RRsetData to) {
     if (!Objects.equals(from, to)) {
       changes.add(new RRsetChange(owner, type, from, to));
     }

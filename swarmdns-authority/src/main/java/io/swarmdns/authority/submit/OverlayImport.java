@@ -90,10 +90,7 @@ record OverlayImport(ImportBase target, GroupState state, ExportComments comment
       var inherited = target.baseZone().orElse(base.get());
       return new OverlayFile(
               text, comments, inherited, target.version().orElse(inherited), state.hasher())
-          .build(
-              serial,
-              target.foreign()::ignores,
-              rrset -> isFutureOfBase(inherited, rrset));
+          .build(serial, target.foreign()::ignores, rrset -> isFutureOfBase(inherited, rrset));
     } finally {
       text.release();
     }

@@ -167,7 +167,7 @@ public record ZoneLifetimes(GroupContext rootGroup, SettingsWriter settings) {
             || rootGroup.state().isFromFile(zone);
     if (!isInUse) {
       remove(now, zone, SettingKind.Lifetime.ENDS_WITH_ZONE, change);
- endDelegations(now, zone, change);
+      endDelegations(now, zone, change);
       change.mergeFrom(advance(now, zone, Lifetime.ZONE_EXISTS, Lifetime.ZONE_DELETED).build());
     }
     return ifNeeded(change.addAbsent(Settings.key(Kind.PLACED_ZONE, zone.toString())));
@@ -179,7 +179,12 @@ public record ZoneLifetimes(GroupContext rootGroup, SettingsWriter settings) {
     now.get(Kind.DELEGATION, zone)
         .filter(setting -> !setting.getDelegation().getChildDeleted())
         .ifPresent(setting ->
-            change.addExpected(setting).addSetBuilder().mergeFrom(setting).getDelegationBuilder().setChildDeleted(true));
+            change
+                .addExpected(setting)
+                .addSetBuilder()
+                .mergeFrom(setting)
+                .getDelegationBuilder()
+                .setChildDeleted(true));
   }
 
   private Optional<Refused> change(

@@ -1,6 +1,5 @@
 package io.swarmdns.authority.timed;
 
-import io.swarmdns.zone.store.UnsignedZonemd;
 import io.swarmdns.proto.StoredTimedRRset;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
@@ -9,6 +8,7 @@ import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.OverlayRules;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.Soa;
+import io.swarmdns.zone.store.UnsignedZonemd;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.swarmdns.authority.xfrin;
 
-import io.swarmdns.zone.store.ZonemdRecords;
 import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.client.TargetServer;
@@ -20,6 +19,7 @@ import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.Soa;
 import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.store.ZonemdRecords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

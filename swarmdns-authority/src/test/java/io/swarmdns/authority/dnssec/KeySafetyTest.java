@@ -1,6 +1,5 @@
 package io.swarmdns.authority.dnssec;
 
-import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -52,6 +51,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
@@ -79,7 +79,20 @@ class KeySafetyTest {
   private final ParentDsMonitor monitor =
       new ParentDsMonitor(
           cluster,
-          new ParentZones(new ParentSides(new ZoneLocator(cluster, group.store()), _ -> Optional.of(group), _ -> List.of(), new DnskeyCheck(cluster, Map::of, new RRsetClient(new DnsClient(TransferLimits.SMALL, new SystemSockets(List.of()), clock, random))))),
+          new ParentZones(
+              new ParentSides(
+                  new ZoneLocator(cluster, group.store()),
+                  _ -> Optional.of(group),
+                  _ -> List.of(),
+                  new DnskeyCheck(
+                      cluster,
+                      Map::of,
+                      new RRsetClient(
+                          new DnsClient(
+                              TransferLimits.SMALL,
+                              new SystemSockets(List.of()),
+                              clock,
+                              random))))),
           clock);
 
   @BeforeEach

@@ -77,7 +77,12 @@ final class RolloverSimCluster {
         new RRsetClient(new DnsClient(TransferLimits.DEFAULT, parents, clock, random));
     operations = new DnssecOperations(settings, keys);
     parentZones =
-        new ParentZones(new ParentSides(new ZoneLocator(group.state()::settings, group.store()), _ -> Optional.of(group), _ -> List.of(), new DnskeyCheck(group.state()::settings, Map::of, delegations)));
+        new ParentZones(
+            new ParentSides(
+                new ZoneLocator(group.state()::settings, group.store()),
+                _ -> Optional.of(group),
+                _ -> List.of(),
+                new DnskeyCheck(group.state()::settings, Map::of, delegations)));
     leaders =
         () -> {
           var signer =

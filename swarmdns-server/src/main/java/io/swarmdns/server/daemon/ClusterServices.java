@@ -1,10 +1,10 @@
 package io.swarmdns.server.daemon;
 
-import io.swarmdns.authority.delegation.DelegationJob;
 import io.swarmdns.admin.AdminService;
 import io.swarmdns.authority.alias.AliasJob;
 import io.swarmdns.authority.alias.AliasLookups;
 import io.swarmdns.authority.alias.CheckedHosts;
+import io.swarmdns.authority.delegation.DelegationJob;
 import io.swarmdns.authority.dnssec.KnownDs;
 import io.swarmdns.authority.dnssec.jobs.SigningScheduler;
 import io.swarmdns.authority.jobs.GroupEvents;
@@ -136,7 +136,7 @@ final class ClusterServices {
         new SigningScheduler(
             jobs, cluster.signer(), cluster.zoneKeys(), others.parentZones(), others.dnskeyCheck());
     signing.start();
- new DelegationJob(jobs, others.parentZones()).start();
+    new DelegationJob(jobs, others.parentZones()).start();
     monitoring.addProblem(node::hsmWarning);
     monitoring.addMetrics(
         new SigningMetrics(

@@ -1,11 +1,11 @@
 package io.swarmdns.server.daemon;
 
-import io.swarmdns.authority.dnssec.ParentSides;
 import io.swarmdns.authority.client.ClientSockets;
 import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.client.TransferLimits;
 import io.swarmdns.authority.dnssec.DnskeyCheck;
+import io.swarmdns.authority.dnssec.ParentSides;
 import io.swarmdns.authority.dnssec.ParentZones;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.cluster.node.ClusterContext;
@@ -30,14 +30,15 @@ record OtherDnsServers(ClusterContext cluster, ClientSockets sockets) {
 
   ParentZones parentZones() {
     var locator = new ZoneLocator(cluster::settings, cluster.store());
-    return new ParentZones(new ParentSides(
-        locator,
-        zone ->
-            locator.groupOf(zone).stream()
-                .mapToObj(cluster.groups())
-                .flatMap(Optional::stream)
-                .findFirst(),
-        cluster.holders()::peerPorts,
-        dnskeyCheck()));
+    return new ParentZones(
+        new ParentSides(
+            locator,
+            zone ->
+                locator.groupOf(zone).stream()
+                    .mapToObj(cluster.groups())
+                    .flatMap(Optional::stream)
+                    .findFirst(),
+            cluster.holders()::peerPorts,
+            dnskeyCheck()));
   }
 }

@@ -1,13 +1,13 @@
 package io.swarmdns.server.daemon;
 
-import io.swarmdns.authority.dnssec.ParentZones;
-import io.swarmdns.authority.delegation.ZoneCutService;
 import io.grpc.BindableService;
 import io.grpc.Status;
 import io.swarmdns.authority.alias.AliasJob;
 import io.swarmdns.authority.alias.AliasTargetService;
 import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.client.TransferLimits;
+import io.swarmdns.authority.delegation.ZoneCutService;
+import io.swarmdns.authority.dnssec.ParentZones;
 import io.swarmdns.authority.leader.NodePermissions;
 import io.swarmdns.authority.ptr.ForwardZoneService;
 import io.swarmdns.authority.settings.Settings;
@@ -45,7 +45,7 @@ final class PeerServices {
             new ForwardedRequestService(settings, this::requestHandler),
             new AliasTargetService(served, settings, () -> jobs.map(Jobs::aliases)),
             new ForwardZoneService(served, settings),
- new ZoneCutService(() -> jobs.map(Jobs::parents)),
+            new ZoneCutService(() -> jobs.map(Jobs::parents)),
             new TransferProxyService(settings, client),
             new NotifyForwarder(() -> jobs.map(started -> started.transfers().refresh())),
             new VaultService(
@@ -62,7 +62,7 @@ final class PeerServices {
   }
 
   void connect(TransferServices transfers, AliasJob aliases, ParentZones parents) {
- jobs = Optional.of(new Jobs(transfers, aliases, parents));
+    jobs = Optional.of(new Jobs(transfers, aliases, parents));
   }
 
   private DnsRequestHandler requestHandler() {

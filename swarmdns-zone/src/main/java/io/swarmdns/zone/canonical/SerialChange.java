@@ -1,20 +1,21 @@
 package io.swarmdns.zone.canonical;
 
-import java.util.Optional;
 import io.swarmdns.system.Internal;
-import io.swarmdns.zone.store.UnsignedZonemd;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.DigestSum;
 import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.PendingSerial;
 import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.Soa;
+import io.swarmdns.zone.store.UnsignedZonemd;
 import io.swarmdns.zone.store.VersionStamp;
 import io.swarmdns.zone.store.ZoneResult;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /// Rewrites the SOA serial in a zone stream piece by piece, so that the stream can be of any size.
@@ -111,7 +112,8 @@ public final class SerialChange {
     checksum.update(piece.duplicate());
   }
 
-  /// Writes the new record count, digest and checksum into the trailer in the last piece of the stream.
+  /// Writes the new record count, digest and checksum into the trailer in the last piece of the
+  /// stream.
   public void end(byte[] piece) {
     var bytes = ByteBuffer.wrap(piece);
     int countAt = piece.length - TRAILER_BYTES;

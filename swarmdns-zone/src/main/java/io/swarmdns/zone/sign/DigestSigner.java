@@ -1,6 +1,5 @@
 package io.swarmdns.zone.sign;
 
-import io.swarmdns.zone.store.ZonemdHasher;
 import io.swarmdns.zone.canonical.ZonemdAlgorithm;
 import io.swarmdns.zone.canonical.ZonemdDigest;
 import io.swarmdns.zone.name.DomainName;
@@ -11,6 +10,7 @@ import io.swarmdns.zone.store.RRsetEdit;
 import io.swarmdns.zone.store.Soa;
 import io.swarmdns.zone.store.ZoneSigner;
 import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.store.ZonemdHasher;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -31,7 +31,9 @@ public record DigestSigner(EditSigner signer, Digest digest) implements ZoneSign
     LATER;
 
     public static Digest of(boolean isWanted, ZoneVersion zone) {
-      return !isWanted ? NEVER : zone.recordCount() <= ZonemdHasher.RECORDS_PER_EDIT_MAX ? WITH_EDITS : LATER;
+      return !isWanted
+          ? NEVER
+          : zone.recordCount() <= ZonemdHasher.RECORDS_PER_EDIT_MAX ? WITH_EDITS : LATER;
     }
   }
 

@@ -118,7 +118,8 @@ public final class UnsignedZonemd {
       return Optional.empty();
     }
     return obstacle(zone, before.records(), change.after())
-        .map(reason -> "the ZONEMD record of %s is removed, because %s".formatted(zone.id(), reason));
+        .map(reason ->
+            "the ZONEMD record of %s is removed, because %s".formatted(zone.id(), reason));
   }
 
   /// Returns an error if a client has added a ZONEMD record that the resulting zone cannot keep.
@@ -155,7 +156,7 @@ public final class UnsignedZonemd {
 
   /// The ZONEMD records do not count, so that their removal cannot change the result.
   private static boolean isLargeAfter(ZoneVersion zone, List<RRsetChange> changes) {
-    long records = zone.recordCount() - count(stored(zone));
+    long records = (long) zone.recordCount() - count(stored(zone));
     for (var change : changes) {
       records += count(change.after()) - count(change.before());
     }

@@ -1,6 +1,5 @@
 package io.swarmdns.admin.zone.edit;
 
-import io.swarmdns.authority.edit.ZonemdWarnings;
 import io.grpc.Deadline;
 import io.swarmdns.admin.finding.CheckFinding;
 import io.swarmdns.admin.finding.NewFindings;
@@ -12,6 +11,7 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.Diagnostics;
 import io.swarmdns.admin.rpc.ZoneVisibility;
+import io.swarmdns.authority.edit.ZonemdWarnings;
 import io.swarmdns.authority.guard.TargetStates;
 import io.swarmdns.authority.state.PlannedZone;
 import io.swarmdns.authority.state.PlannedZone.Side;

@@ -1,6 +1,5 @@
 package io.swarmdns.admin.zone.edit;
 
-import io.swarmdns.authority.state.ChangeSources;
 import io.grpc.Deadline;
 import io.swarmdns.admin.lookup.NameLookups;
 import io.swarmdns.admin.rpc.Actor;
@@ -8,6 +7,7 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.admin.rpc.Diagnostics;
 import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.state.ChangeSources;
 import io.swarmdns.authority.state.PlannedZone.Kind;
 import io.swarmdns.authority.state.PlannedZones;
 import io.swarmdns.authority.state.ZoneHistory;
@@ -31,7 +31,8 @@ import java.util.concurrent.TimeUnit;
 record CommitWarnings(AdminContext context, GroupContext group, NameLookups lookups) {
   /// The time to wait for this node's copy of the zones, and for the other placement groups. Tests
   /// raise the value, because their nodes share an overloaded machine.
-  private static final Duration TIMEOUT = Duration.ofMillis(Long.getLong("swarmdns.check-millis", 2_000));
+  private static final Duration TIMEOUT =
+      Duration.ofMillis(Long.getLong("swarmdns.check-millis", 2_000));
 
   private static final long POLL_MILLIS = 1;
 

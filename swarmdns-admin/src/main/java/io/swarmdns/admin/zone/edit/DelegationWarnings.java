@@ -1,20 +1,20 @@
 package io.swarmdns.admin.zone.edit;
 
-import java.util.ArrayList;
-import io.swarmdns.proto.Changeset;
-import io.swarmdns.authority.settings.DelegationSettings;
-import io.swarmdns.proto.ImportHeader;
-import java.util.List;
-import java.util.Optional;
-import io.swarmdns.system.Plural;
-import java.util.function.Predicate;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.settings.DelegationSettings;
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.system.ShellCommand;
-import io.swarmdns.proto.ZoneEdit;
-import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.authority.submit.ZoneLocator;
+import io.swarmdns.proto.Changeset;
+import io.swarmdns.proto.ImportHeader;
+import io.swarmdns.proto.ZoneEdit;
+import io.swarmdns.system.Plural;
+import io.swarmdns.system.ShellCommand;
+import io.swarmdns.zone.name.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /// The effects of a zone's creation or deletion on managed delegations.
 final class DelegationWarnings {
@@ -23,10 +23,12 @@ final class DelegationWarnings {
   static List<String> ofDeleting(Settings settings, ZoneId zone) {
     var delegations = new DelegationSettings(settings);
     var warnings = new ArrayList<String>();
-    delegations.of(zone).ifPresent(delegation ->
-        warnings.add(
-            "the deletion also removes the NS, glue and DS records of %s from its parent zone, and an undeletion does not bring them back; to keep them, first run: %s"
-                .formatted(zone, ShellCommand.of("swarmctl zone set", zone, "--no-delegate"))));
+    delegations
+        .of(zone)
+        .ifPresent(delegation ->
+            warnings.add(
+                "the deletion also removes the NS, glue and DS records of %s from its parent zone, and an undeletion does not bring them back; to keep them, first run: %s"
+                    .formatted(zone, ShellCommand.of("swarmctl zone set", zone, "--no-delegate"))));
     int children = delegations.in(zone).size();
     if (children > 0) {
       warnings.add(
@@ -38,7 +40,9 @@ final class DelegationWarnings {
 
   /// Selects the warnings about a zone that remain after the client has delegated it, if it will.
   static Predicate<Problem> remaining(ImportHeader header) {
-    return header.getPlannedDelegationsOrDefault(header.getOrigin(), false) ? DelegationWarnings::remains : _ -> true;
+    return header.getPlannedDelegationsOrDefault(header.getOrigin(), false)
+        ? DelegationWarnings::remains
+        : _ -> true;
   }
 
   static Predicate<Problem> remaining(Changeset changeset, ZoneId zone) {

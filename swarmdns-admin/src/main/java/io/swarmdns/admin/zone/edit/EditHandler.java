@@ -134,7 +134,8 @@ public record EditHandler(
     var warnings = new ArrayList<>(warningsBefore(submission));
     var outcome = names.submit(submission);
     for (var zone : zones(request.getChangeset(), EditHandler::isWholeZone).toList()) {
-      warnings.addAll(warningsAfter(outcome, zone, DelegationWarnings.remaining(request.getChangeset(), zone)));
+      warnings.addAll(
+          warningsAfter(outcome, zone, DelegationWarnings.remaining(request.getChangeset(), zone)));
     }
     var warning = String.join("; ", warnings);
     if (outcome instanceof EditOutcome.Committed && !warning.isEmpty()) {
@@ -156,11 +157,13 @@ public record EditHandler(
   }
 
   /// Returns the warnings about a zone that was just created or imported. Blocks.
-  public List<String> warningsAfter(EditOutcome outcome, ImportHeader header) throws InterruptedException {
+  public List<String> warningsAfter(EditOutcome outcome, ImportHeader header)
+      throws InterruptedException {
     return warningsAfter(outcome, Arguments.zone(header), DelegationWarnings.remaining(header));
   }
 
-  private List<String> warningsAfter(EditOutcome outcome, ZoneId zone, Predicate<Problem> remains) throws InterruptedException {
+  private List<String> warningsAfter(EditOutcome outcome, ZoneId zone, Predicate<Problem> remains)
+      throws InterruptedException {
     var warnings = new ArrayList<String>();
     if (outcome instanceof EditOutcome.Committed committed && committed.zones().isEmpty()) {
       warnings.addAll(new ViewWarnings(context).ofUnchanged(zone));
@@ -169,7 +172,11 @@ public record EditHandler(
         context.settings(group).awaitApplied(committed.index()); // The checks read the zone.
         warnings.addAll(new ViewWarnings(context).ofContent(zone));
       }
-      new ValidationWarnings(context).of(zone).filter(remains).map(Problem::text).ifPresent(warnings::add);
+      new ValidationWarnings(context)
+          .of(zone)
+          .filter(remains)
+          .map(Problem::text)
+          .ifPresent(warnings::add);
     }
     return warnings;
   }

@@ -85,7 +85,11 @@ public record PlanHandler(EditHandler edits) {
         var locator = edits.context().locator();
         return new EditPlan(refused.map(it -> ZoneNotFound.withSuggestion(locator, it)), List.of());
       }
-      judge(new PlanJudge(edits, actor, author, planned.get(), input), planned.get(), plans, submission.getChangeset());
+      judge(
+          new PlanJudge(edits, actor, author, planned.get(), input),
+          planned.get(),
+          plans,
+          submission.getChangeset());
     } finally {
       planned.get().close();
     }
@@ -99,13 +103,16 @@ public record PlanHandler(EditHandler edits) {
     return edits.group();
   }
 
-  private static void judge(PlanJudge judge, PlannedZones zones, List<ZonePlan> plans, Changeset changeset)
+  private static void judge(
+      PlanJudge judge, PlannedZones zones, List<ZonePlan> plans, Changeset changeset)
       throws InterruptedException {
     for (var plan : plans) {
       var zone = zones.find(ZoneId.parse(plan.summary().getOrigin())).orElseThrow();
       if (zone.edit().isEmpty()) {
         zone.version(PlannedZone.Side.AFTER)
-            .ifPresent(whole -> judge.addWholeZoneWarnings(plan.summary(), whole, DelegationWarnings.remaining(changeset, zone.id())));
+            .ifPresent(whole ->
+                judge.addWholeZoneWarnings(
+                    plan.summary(), whole, DelegationWarnings.remaining(changeset, zone.id())));
       }
       judge.addTo(plan.summary(), PlannedGuards.getDefaultInstance());
       plan.addAliasWarnings();

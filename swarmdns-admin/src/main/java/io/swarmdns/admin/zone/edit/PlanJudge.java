@@ -1,10 +1,9 @@
 package io.swarmdns.admin.zone.edit;
 
-import java.util.function.Predicate;
-import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.admin.guard.EffectPreview;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.authority.guard.GuardedAuthor;
+import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.state.PlannedZone;
 import io.swarmdns.authority.state.PlannedZones;
 import io.swarmdns.proto.PlanSummary;
@@ -15,6 +14,7 @@ import io.swarmdns.zone.store.ZoneVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /// Adds the warnings and the effects of a request to the summaries of its preview. Calls other
 /// nodes, so the commit lock must not be held.
@@ -47,14 +47,17 @@ final class PlanJudge {
   }
 
   /// Adds the warnings that [EditHandler#warningsAfter] reports after the commit of a whole zone.
-  void addWholeZoneWarnings(PlanSummary.Builder summary, ZoneVersion zone, Predicate<Problem> remains) {
+  void addWholeZoneWarnings(
+      PlanSummary.Builder summary, ZoneVersion zone, Predicate<Problem> remains) {
     var overlays = new ArrayList<ZoneVersion>();
     for (var id : zones.overlaysFollowing(zone.id())) {
       zones.find(id).orElseThrow().version(PlannedZone.Side.AFTER).ifPresent(overlays::add);
     }
     summary.addAllWarnings(new ViewWarnings(edits.context()).ofProposed(zone, overlays));
     new ValidationWarnings(edits.context())
-        .ofProposed(zone).filter(remains).map(ViewWarnings::diagnostic)
+        .ofProposed(zone)
+        .filter(remains)
+        .map(ViewWarnings::diagnostic)
         .ifPresent(summary::addWarnings);
   }
 }

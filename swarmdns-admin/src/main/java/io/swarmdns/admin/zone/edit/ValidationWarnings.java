@@ -1,7 +1,7 @@
 package io.swarmdns.admin.zone.edit;
 
-import io.swarmdns.authority.dnssec.DsLookup;
 import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.authority.dnssec.DsLookup;
 import io.swarmdns.authority.dnssec.ParentZones;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
@@ -69,8 +69,7 @@ public record ValidationWarnings(AdminContext context) {
                             .anyMatch(key -> Delegations.leadsTo(ds, zone.origin(), key))));
   }
 
-  private static Optional<Problem> unmatchedDs(
-      ZoneId zone, List<byte[]> keys, DsLookup lookup) {
+  private static Optional<Problem> unmatchedDs(ZoneId zone, List<byte[]> keys, DsLookup lookup) {
     var usable = lookup.agreed().map(ds -> Delegations.usable(ds.records())).orElse(List.of());
     boolean matches =
         usable.stream()

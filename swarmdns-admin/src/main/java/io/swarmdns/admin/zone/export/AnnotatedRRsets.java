@@ -1,13 +1,13 @@
 package io.swarmdns.admin.zone.export;
 
 import io.swarmdns.authority.settings.ManagedRRsets;
-import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.submit.ZoneAnnotations;
 import io.swarmdns.proto.NotedRRset;
 import io.swarmdns.proto.RRsetComment;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.store.CommentPairing;
 import io.swarmdns.zone.store.DynamicMarks;
@@ -36,13 +36,13 @@ public final class AnnotatedRRsets {
   private final ZoneVersion zone;
   private final boolean isSignedHere;
   private final ManagedRRsets managed;
- private final NodeRRsets reader;
+  private final NodeRRsets reader;
 
   public AnnotatedRRsets(ZoneVersion zone, GroupState state) {
     this.zone = zone;
     isSignedHere = state.ownsDnssecRecords(zone.id());
     managed = new ManagedRRsets(state.clusterSettings(), zone.id());
- reader = new NodeRRsets(zone.origin());
+    reader = new NodeRRsets(zone.origin());
   }
 
   @FunctionalInterface
@@ -138,7 +138,7 @@ public final class AnnotatedRRsets {
                 .sorted(Comparator.comparingInt(RRsetComment::getPlace))
                 .toList())
         .setManagedFor(managed.childOf(owner, type).map(ZoneId::toString).orElse(""))
-.setOverridden(all.containsKey(NoteKind.OVERRIDE.on(type)))
+        .setOverridden(all.containsKey(NoteKind.OVERRIDE.on(type)))
         .setByUpdate(
             Ownership.of(zone, owner, type) == Ownership.UPDATE_CLIENT
                 || DynamicMarks.isDisabled(zone, owner, type));

@@ -1,14 +1,14 @@
 package io.swarmdns.admin.zone.export;
 
-import io.swarmdns.authority.settings.ManagedRRsets;
-import io.swarmdns.zone.store.NoteKind;
-import io.swarmdns.zone.store.OverlayRules;
 import io.swarmdns.authority.settings.IgnorePatterns;
+import io.swarmdns.authority.settings.ManagedRRsets;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.submit.ZoneAnnotations;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.NodeRRsets;
+import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.OverlayRules;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.Soa;

@@ -1,10 +1,10 @@
 package io.swarmdns.admin.zone.export;
 
-import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.Diagnostics;
 import io.swarmdns.authority.edit.ChangesetRefused;
 import io.swarmdns.authority.edit.FieldEdit;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.Refusals;
 import io.swarmdns.authority.submit.ZoneAnnotations;
 import io.swarmdns.proto.TextProblem;

@@ -1,8 +1,5 @@
 package io.swarmdns.admin.zone.imports;
 
-import io.swarmdns.zone.store.Soa;
-import java.util.ArrayList;
-import io.swarmdns.authority.edit.ZonemdWarnings;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.Diagnostics;
@@ -14,6 +11,7 @@ import io.swarmdns.admin.zone.export.FieldChange;
 import io.swarmdns.authority.edit.ChangesetRefused;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.FieldEdit;
+import io.swarmdns.authority.edit.ZonemdWarnings;
 import io.swarmdns.authority.submit.ImportDigest;
 import io.swarmdns.authority.submit.ImportTracker;
 import io.swarmdns.authority.submit.Submissions;
@@ -25,6 +23,8 @@ import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.zone.store.OwnerLookup;
+import io.swarmdns.zone.store.Soa;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -102,7 +102,8 @@ record FieldsAsEdit(
       if (zone == null) {
         return List.of();
       }
-      var edit = new FieldEdit(zone.get(), header.getFields(), handlers.group().state().clusterSettings());
+      var edit =
+          new FieldEdit(zone.get(), header.getFields(), handlers.group().state().clusterSettings());
       boolean hasEffect = !edit.operations(new OwnerLookup(store.hasher())).isEmpty();
       var remarks = new ArrayList<>(new FieldChange(zone.get(), edit).remarks());
       Soa.change(zone.get(), store.nextSerial(zone.get().serial()))

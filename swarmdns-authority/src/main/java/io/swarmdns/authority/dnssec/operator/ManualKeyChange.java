@@ -1,6 +1,5 @@
 package io.swarmdns.authority.dnssec.operator;
 
-import io.swarmdns.authority.dnssec.KnownDs;
 import io.grpc.Status;
 import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.dnssec.ClusterSigner;
@@ -8,6 +7,7 @@ import io.swarmdns.authority.dnssec.DnssecOperations;
 import io.swarmdns.authority.dnssec.KeyRollover;
 import io.swarmdns.authority.dnssec.KeyStateCheck;
 import io.swarmdns.authority.dnssec.KeyStepCheck;
+import io.swarmdns.authority.dnssec.KnownDs;
 import io.swarmdns.authority.dnssec.LoweredTtls;
 import io.swarmdns.authority.dnssec.ManualKeys;
 import io.swarmdns.authority.dnssec.ParentDsMonitor;
@@ -78,7 +78,9 @@ public final class ManualKeyChange {
   public int commit(String author, ParentZones parents) throws InterruptedException {
     var cluster = keys.cluster().get();
     var before = cluster.zoneKeys(zoneId).orElse(SignedZone.getDefaultInstance());
-    var lookup = parents.changedDs(new KnownDs(zoneId, before), cluster.signingPolicy(before).getParentsList());
+    var lookup =
+        parents.changedDs(
+            new KnownDs(zoneId, before), cluster.signingPolicy(before).getParentsList());
     if (lookup.lag().isPresent() && !change.hasAdd()) {
       throw ManualKeys.refusal("nothing was changed, because " + lookup.lag().get().text());
     }
