@@ -10,6 +10,7 @@ import "./view-journeys.js";
 import "./traffic-journeys.js";
 import "./guard-journeys.js";
 import "./timed-journeys.js";
+import "./delegation-journeys.js";
 import "./settings-journeys.js";
 import "./site-journeys.js";
 import "./overview-journeys.js";

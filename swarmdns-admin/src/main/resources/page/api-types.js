@@ -18,6 +18,8 @@
  * @property {string[]} ptr_sources
  * @property {string[]} ptr_withheld
  * @property {string} ptr_network
+ * @property {string} parent the closest enclosing zone in the cluster
+ * @property {string} delegated_in the parent zone, if the cluster maintains the delegation
  * @property {{ text: string }[]} warnings
  */
 

@@ -3,7 +3,7 @@
 
 import { button, domainName, h, put } from "./dom.js";
 import { DNSSEC_TYPES } from "./record-list.js";
-import { rate, relative, ttl, unicodeName, when } from "./words.js";
+import { bare, rate, relative, ttl, unicodeName, when } from "./words.js";
 
 const FOLDED_CHARACTERS = 100;
 
@@ -36,11 +36,17 @@ function folded(data) {
 
 /** Returns the program that maintains a record, as far as the record reveals it. */
 function managerOf({ owner, type, data, rrset }) {
+  if (rrset.managed_for) return "the cluster";
   if (type === "TXT" && `.${owner}`.includes("._acme-challenge.")) return "an ACME client";
   if (type === "TXT" && data.includes("heritage=external-dns")) return "ExternalDNS";
   if (rrset.by_update) return "dynamic updates";
   return DNSSEC_TYPES.includes(type) && "a DNSSEC signer";
 }
+
+const managerHint = ({ rrset }, manager) =>
+  rrset.managed_for
+    ? `This record follows the zone ${bare(rrset.managed_for)}, so change it there.`
+    : `This change may be overwritten by ${manager}.`;
 
 /** Shows the records that the cluster derives from a POOL, STEER, LUA or ALIAS record. */
 function served({ type, disabled, rrset }) {
@@ -123,7 +129,7 @@ export function recordRow(row, origin, hints, actions) {
       was === now && served(was),
       was?.comment && now && was.comment !== now.comment && h("del.comment", was.comment),
       remarks.length > 0 && h("div.comment", remarks.join(" · ")),
-      manager && state(row) && h("div.hint", `This change may be overwritten by ${manager}.`),
+      manager && state(row) && h("div.hint", managerHint(was, manager)),
       now?.data.startsWith(PLACEHOLDER) && h("div.hint", "This is a placeholder. Replace it with a real name server."),
       now?.other && h("div.hint", "Read as an absolute name. ", button(`Use ${now.other}`, otherwise, "bare")),
       now?.warnings?.map((text) => h("div.hint", text)),

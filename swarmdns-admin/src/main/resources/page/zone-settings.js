@@ -4,6 +4,7 @@ import { get, isOwner, query, seesAll, zonePath } from "./api.js";
 import { button, h, heading, news, zoneName } from "./dom.js";
 import { newTsigKey } from "./keys.js";
 import { zoneSentence } from "./words.js";
+import { delegation } from "./zone-delegation.js";
 import { grantSections } from "./zone-grants.js";
 import { signingKeys } from "./zone-keys.js";
 import { privacy } from "./zone-privacy.js";
@@ -26,6 +27,7 @@ export async function zoneSettings({ parameters, again }) {
     seesAll() && grantSections(zone, again).catch(failure("grants")),
     seesAll() && secondaryServers(zone, again).catch(failure("secondary servers")),
     automaticPtr(zone, again),
+    delegation(zone, again),
     signingKeys(zone, again).catch(failure("DNSSEC keys")),
   ]);
   const actions = [

@@ -16,6 +16,7 @@ import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.proto.AppliedReport;
 import io.swarmdns.proto.PeerGrpc;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.store.ZoneStore;
@@ -97,6 +98,12 @@ public final class TestGroup implements AutoCloseable {
             () -> false,
             Optional::empty,
             () -> false);
+  }
+
+  /// Makes this replica believe that another node applies each entry at once, which is true as long
+  /// as no log is paused.
+  public void assumeCurrent(String node) {
+    board.recordPeer(AppliedReport.newBuilder().setNode(node).setIndex(Integer.MAX_VALUE).build());
   }
 
   /// Without a leader, each reading skips a second, because no election will end the client's wait.

@@ -36,11 +36,11 @@ public record ZoneReader(CommandSession session, String zone) {
     return found;
   }
 
-  /// Returns the selected RRsets that have comments or disabled records. A missing zone has none,
-  /// and neither has a node that is too old for this call.
+  /// Returns the selected RRsets that have comments or disabled records, or belong to a managed
+  /// delegation. A missing zone has none, and neither has a node that is too old for this call.
   public List<NotedRRset> annotated(ReadZoneRequest.Builder request) throws InterruptedException {
     try {
-      return rrsets(request, ZoneReader::isAnnotated);
+      return rrsets(request, rrset -> isAnnotated(rrset) || !rrset.getManagedFor().isEmpty());
     } catch (CommandFailure e) {
       if (e.reason() != CommandFailure.Reason.ABSENT) {
         throw e;

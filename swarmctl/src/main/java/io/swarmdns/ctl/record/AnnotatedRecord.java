@@ -67,10 +67,13 @@ record AnnotatedRecord(String zone, NotedRRset rrset, String data, RRsetComment 
   static Stream<AnnotatedRecord> fetch(
       CommandSession session, String zone, ReadZoneRequest.Builder request)
       throws InterruptedException {
-    return new ZoneReader(session, zone)
-        .annotated(request).stream()
-            .flatMap(rrset -> of(zone, rrset).stream())
-            .filter(row -> row.isDisabled() || !row.comment.getContent().isEmpty());
+    return annotatedIn(zone, new ZoneReader(session, zone).annotated(request));
+  }
+
+  static Stream<AnnotatedRecord> annotatedIn(String zone, List<NotedRRset> rrsets) {
+    return rrsets.stream()
+        .flatMap(rrset -> of(zone, rrset).stream())
+        .filter(row -> row.isDisabled() || !row.comment.getContent().isEmpty());
   }
 
   /// Ends a listing, and adds the annotated records separately, because scripts take each listed
@@ -80,8 +83,9 @@ record AnnotatedRecord(String zone, NotedRRset rrset, String data, RRsetComment 
       CommandSession session,
       List<AnnotatedRecord> rows,
       List<TimedChangeInfo> timed,
-      List<PendingRecord> pending) {
-    if (rows.isEmpty() && timed.isEmpty() && pending.isEmpty()) {
+      List<PendingRecord> pending,
+      List<ManagedRRset> managed) {
+    if (rows.isEmpty() && timed.isEmpty() && pending.isEmpty() && managed.isEmpty()) {
       listing.end();
       return;
     }
@@ -94,6 +98,9 @@ record AnnotatedRecord(String zone, NotedRRset rrset, String data, RRsetComment 
           }
           if (!pending.isEmpty()) {
             PendingRecord.COLUMNS.array(json, "pending_records", pending);
+          }
+          if (!managed.isEmpty()) {
+            ManagedRRset.COLUMNS.array(json, "managed_rrsets", managed);
           }
         });
     printLines(
@@ -108,6 +115,8 @@ record AnnotatedRecord(String zone, NotedRRset rrset, String data, RRsetComment 
         session,
         "records that timed changes will write:",
         pending.stream().map(PendingRecord::text).toList());
+    printLines(
+        session, "managed by the cluster:", managed.stream().map(ManagedRRset::text).toList());
   }
 
   private static void printLines(CommandSession session, String heading, List<String> lines) {

@@ -86,7 +86,7 @@ public final class RecordCommand extends CommandGroup {
         "If OWNER is an IP address, the command lists the"
             + " records whose data contains that address, or in a reverse zone its PTR records.",
         "",
-        "Comments, disabled records and timed changes follow on standard error, or in the JSON field annotations.",
+        "Comments, disabled records, timed changes and managed delegations follow on standard error, or in the JSON field annotations.",
         "",
         "Examples:",
         "  swarmctl record list example.org",
@@ -127,14 +127,16 @@ public final class RecordCommand extends CommandGroup {
             .setOwner(request.getOwner())
             .setType(filter.type())
             .setContains(value);
+    var annotated = new ZoneReader(session, filter.zone()).annotated(selection);
     AnnotatedRecord.appendTo(
         listing,
         session,
-        AnnotatedRecord.fetch(session, filter.zone(), selection)
+        AnnotatedRecord.annotatedIn(filter.zone(), annotated)
             .filter(row -> row.data().toLowerCase(Locale.ROOT).contains(value))
             .toList(),
         timedChanges(filter, request.getOwner()),
-        List.of());
+        List.of(),
+        ManagedRRset.among(annotated));
   }
 
   private List<TimedChangeInfo> timedChanges(RecordFilter filter, String owner)

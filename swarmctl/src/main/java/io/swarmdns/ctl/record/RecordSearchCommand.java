@@ -83,7 +83,7 @@ final class RecordSearchCommand extends SwarmCommand {
         listing.add(new Match(hit.getOrigin(), hit.getRrset(), data));
       }
     }
-    AnnotatedRecord.appendTo(listing, session, annotated, List.of(), pending);
+    AnnotatedRecord.appendTo(listing, session, annotated, List.of(), pending, List.of());
     search.requireComplete();
     return ExitCode.DONE;
   }

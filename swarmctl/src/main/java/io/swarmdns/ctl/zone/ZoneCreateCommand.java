@@ -13,6 +13,7 @@ import io.swarmdns.ctl.edit.ZoneReader;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.typed.ZoneOrigins;
+import io.swarmdns.proto.DelegationChange;
 import io.swarmdns.proto.ProtectionChange;
 import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.proto.SignZoneRequest;
@@ -27,6 +28,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,6 +53,7 @@ import picocli.CommandLine.Option;
       "  swarmctl zone create 192.0.2.0/24 --ns ns1.example.net",
       "  swarmctl zone create example.org --from 192.0.2.1 --key transfer.example.org",
       "  swarmctl zone create example.org --sign --protect",
+      "  swarmctl zone create team.example.org --delegate --sign",
       "  swarmctl zone create corp.example --private",
       "  swarmctl zone create example.org --view office --overlay"
     })
@@ -97,6 +100,12 @@ final class ZoneCreateCommand extends SwarmCommand {
   private boolean sign;
 
   @Option(
+      names = "--delegate",
+      description =
+          "Then maintain the NS, glue and DS records in the parent zone, as swarmctl zone set --delegate does.")
+  private boolean delegate;
+
+  @Option(
       names = "--protect",
       description = "Then enable the change guards, as swarmctl zone set --protect does.")
   private boolean protect;
@@ -132,6 +141,10 @@ final class ZoneCreateCommand extends SwarmCommand {
     if (sign) {
       throw CommandFailure.usage("--overlay cannot be used with --sign; sign the base zone");
     }
+    if (delegate) {
+      throw CommandFailure.usage(
+          "--overlay cannot be used with --delegate; delegate the base zone");
+    }
     if (ZoneOrigins.view(zone.id()).isEmpty()) {
       throw CommandFailure.usage("--overlay requires --view");
     }
@@ -149,20 +162,23 @@ final class ZoneCreateCommand extends SwarmCommand {
   protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     warnings.forEach(session::warn);
     privacy.requireSupport(session);
+    if (delegate) {
+      new DelegationCall(session, zone.id()).checkNewZone(privacy);
+    }
     var code = createZone(session);
-    if (!sign && !protect) {
+    if (!sign && !protect && !delegate) {
       return code;
     }
     if (code.isCommitted() && !edit.dryRun()) {
-      protectAndSign(session);
+      setUp(session);
     } else {
       session.note(
-          "--sign and --protect apply only after the zone has been created, and were skipped");
+          "--delegate, --sign and --protect apply only after the zone has been created, and were skipped");
     }
     return code;
   }
 
-  private void protectAndSign(CommandSession session) throws InterruptedException {
+  private void setUp(CommandSession session) throws InterruptedException {
     String id = zone.id();
     try {
       // The contacted node can apply the creation later than the leader; a current read waits for
@@ -170,6 +186,10 @@ final class ZoneCreateCommand extends SwarmCommand {
       var _ =
           new ZoneReader(session, id)
               .rrsets(ReadZoneRequest.newBuilder().setCurrent(true).setLimit(0), _ -> false);
+      if (delegate) {
+        var _ =
+            new DelegationCall(session, id).run(DelegationChange.newBuilder().setDelegate(true));
+      }
       if (protect) {
         var request = ProtectionChange.newBuilder().setOrigin(id).setProtect(true).build();
         session
@@ -187,12 +207,14 @@ final class ZoneCreateCommand extends SwarmCommand {
             .getWarningsList()
             .forEach(session::warn);
         session.print(
-            "DNSSEC is enabled; for the DS record, see: swarmctl dnssec status "
+            "DNSSEC is enabled; for the %s, see: swarmctl dnssec status "
+                    .formatted(delegate ? "next steps" : "DS record")
                 + ShellCommand.word(id));
       }
     } catch (CommandFailure e) {
       session.note(
           "the zone was created, but its setup is incomplete; run:"
+              + (delegate ? " swarmctl zone set " + ShellCommand.word(id) + " --delegate;" : "")
               + (protect ? " swarmctl zone set " + ShellCommand.word(id) + " --protect;" : "")
               + (sign ? " swarmctl zone sign " + ShellCommand.word(id) : ""));
       throw e;
@@ -208,6 +230,7 @@ final class ZoneCreateCommand extends SwarmCommand {
     }
     if (file != null) {
       return ZoneImportCommand.forNewZone(edit, placement, privacy)
+          .withPlannedDelegations(delegate ? Map.of(zone.id(), true) : Map.of())
           .importFile(session, ZoneFileArguments.of(file, zone.id(), zone.view()));
     }
     var names = new NamePrompt(session).names(zone.id());
@@ -231,7 +254,9 @@ final class ZoneCreateCommand extends SwarmCommand {
         ZoneText.newBuilder()
             .setSkeleton(skeleton)
             .setText(SkeletonText.of(names.zone(), skeleton.build(), defaults));
-    return create(session, placement.applyTo(ZoneEdit.newBuilder().setCreate(text)));
+    return create(
+        session,
+        placement.applyTo(ZoneEdit.newBuilder().setCreate(text).setPlannedDelegation(delegate)));
   }
 
   private ExitCode create(CommandSession session, ZoneEdit.Builder creation)

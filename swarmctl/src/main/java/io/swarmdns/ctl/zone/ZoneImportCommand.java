@@ -29,6 +29,7 @@ import io.swarmdns.zone.text.ZoneFileNames;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -57,6 +58,8 @@ final class ZoneImportCommand extends SwarmCommand {
   @Mixin private EditOptions edit = new EditOptions();
   @Mixin private PlacementOption placement = new PlacementOption();
   @Mixin private ZoneFileOptions fileOptions = new ZoneFileOptions();
+
+  private Map<String, Boolean> plannedDelegations = Map.of();
 
   @Mixin private PrivateOption privacy = new PrivateOption();
 
@@ -129,6 +132,12 @@ final class ZoneImportCommand extends SwarmCommand {
     return command;
   }
 
+  /// Tells the node about the delegations that follow the import, so that it does not miss them.
+  ZoneImportCommand withPlannedDelegations(Map<String, Boolean> delegations) {
+    plannedDelegations = delegations;
+    return this;
+  }
+
   ExitCode importFile(CommandSession session, ZoneFile file)
       throws InterruptedException, IOException {
     try (var converter = fileOptions.converter(new ClusterZoneDefaults(session)::nameServers)) {
@@ -152,6 +161,7 @@ final class ZoneImportCommand extends SwarmCommand {
       var header =
           edit.header(file.zone(), file.name())
               .addAllPlannedSteering(steering.plannedRecords(file.zone()))
+              .putAllPlannedDelegations(plannedDelegations)
               .setMustBeNew(mustBeNew)
               .setOverlay(overlay)
               .setPrivate(privacy.isGiven());

@@ -25,7 +25,12 @@ record DelegationDeclaration(ZoneDeclarations all, ZoneId id, DeclaredZone wante
       return;
     }
     var storedParent = stored.map(it -> ZoneId.parse(it.getDelegation().getParent()));
-    var parent = wanted.getDelegate() ? Optional.of(plannedParent()) : storedParent;
+    // A delegation that has lost its parent zone is a problem, but must not make its export
+    // invalid.
+    var parent = wanted.getDelegate() ? plannedParent().or(() -> storedParent) : storedParent;
+    if (wanted.getDelegate() && parent.isEmpty()) {
+      throw invalid("delegate requires a parent zone in this cluster");
+    }
     if (parent.isPresent()
         && new DelegationSettings(draft.now()).reveals(parent.get(), id, all::willBePrivate)) {
       throw invalid(
@@ -38,24 +43,21 @@ record DelegationDeclaration(ZoneDeclarations all, ZoneId id, DeclaredZone wante
   }
 
   /// Only a private zone can have a private parent.
-  private ZoneId plannedParent() {
+  private Optional<ZoneId> plannedParent() {
     Predicate<ZoneId> isEligible =
         zone -> all.willExist(zone) && (all.willBePrivate(id) || !all.willBePrivate(zone));
-    var parent =
-        id.origin()
-            .parent()
-            .flatMap(
-                above -> ViewSettings.views(all.draft.now()).closest(id.view(), above, isEligible))
-            .orElseThrow(() -> invalid("delegate requires a parent zone in this cluster"));
-    if (all.info(parent).getPrimariesCount() > 0
-        || all.draft.wanted(parent.toString()).hasPrimaries()) {
-      throw invalid("delegate cannot change the secondary zone " + parent);
-    }
-    return parent;
+    return id.origin()
+        .parent()
+        .flatMap(
+            above -> ViewSettings.views(all.draft.now()).closest(id.view(), above, isEligible));
   }
 
   private void start(ZoneId parent) {
     var draft = all.draft;
+    if (all.info(parent).getPrimariesCount() > 0
+        || draft.wanted(parent.toString()).hasPrimaries()) {
+      throw invalid("delegate cannot change the secondary zone " + parent);
+    }
     draft.context.requireLevel(FeatureLevel.DELEGATIONS);
     var request = DelegationChange.newBuilder().setOrigin(id.toString()).setDelegate(true).build();
     // The delegation precedes the signing of the parent, but must follow a publication.

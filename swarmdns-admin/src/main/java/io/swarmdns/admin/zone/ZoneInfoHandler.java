@@ -92,6 +92,11 @@ public record ZoneInfoHandler(AdminContext context, GroupContext group, ZoneInde
         info.setGuards(
             Protection.of(context.clusterSettings(), id).status(context.clock().millis()));
       }
+      context
+          .parents()
+          .enclosing(id)
+          .filter(ZoneVisibility.ofCaller(context))
+          .ifPresent(parent -> info.setParent(parent.toString()));
       return info.setPresignedUntilMillis(presignedUntilMillis(zone.get())).build();
     }
   }

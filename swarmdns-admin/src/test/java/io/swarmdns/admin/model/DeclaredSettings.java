@@ -30,6 +30,7 @@ final class DeclaredSettings {
       TargetSpec state
       PrimarySource asked given member overridden
       FollowedCatalog removals_allowed
+      ManagedDelegation child child_deleted obstacle
       """;
 
   /// The fields that describe the nodes of one cluster.
@@ -46,6 +47,7 @@ final class DeclaredSettings {
       SignedZone own_policy keys ending stripping foreign_keys parent_millis parent_keys parent_ttl_seconds
       SignedZone key_ttl zone_ttl planned_keys offline kept_millis imported_chain parent_ds superseded refusal
       SignedZone propagated_millis lagging_servers foreign_servers propagation_seconds manual dormant nsec3
+      SignedZone parent_lag
       """;
 
   private static final Set<String> UNDECLARED = fieldNames(STATUS + OF_NODES + OF_GENERATED_KEYS);

@@ -36,6 +36,9 @@ enum FilledSettings {
       ApiKey zones names trees types include_private
       """);
 
+  static final String PARENT = "parent.example.";
+  static final String CHILD = "team." + PARENT;
+
   private static final String KEY = "key." + Model.BASE;
   private static final String NAME = "sample";
   private static final String SERVER = "127.0.0.1:1";
@@ -71,6 +74,7 @@ enum FilledSettings {
       case SECONDARY -> SERVER;
       case AUTO_PRIMARY -> SERVER + " ns.example.";
       case PRIMARY_SOURCE, FOLLOWED_CATALOG -> Model.OTHER;
+      case DELEGATION -> CHILD;
       case OFFERED_CATALOG -> Model.OFFERED_CATALOG;
       case SIGNED_ZONE, PRIVATE_ZONE, ZONE_METADATA, ZONE_PROTECTION, IGNORED_RECORDS -> Model.BASE;
       case POOL, STEERING_POLICY -> Model.BASE + " " + NAME;
@@ -127,6 +131,7 @@ enum FilledSettings {
   private static String text(FieldDescriptor field) {
     return switch (DeclaredSettings.name(field)) {
       case "AutoPrimary.address" -> SERVER;
+      case "ManagedDelegation.parent" -> PARENT;
       case "Trust.name" -> "tls.example";
       case "KeyOverride.zone" -> "child." + Model.BASE;
       default -> text(field.getName());

@@ -31,11 +31,15 @@ record ModelBackup(Model model, Map<Integer, SavedLog> logs) {
   record SavedLog(SharedEntries.Snapshot snapshot, List<CommittedEntries.Entry> journal) {}
 
   static ModelBackup take(Step step) throws IOException {
+    return take(step.cluster, step.model);
+  }
+
+  static ModelBackup take(ModelCluster cluster, Model model) throws IOException {
     var logs = new TreeMap<Integer, SavedLog>();
     for (int group = 0; group <= ModelCluster.LAST_GROUP; group++) {
-      var log = step.cluster.log(group);
+      var log = cluster.log(group);
       if (log.snapshot.isEmpty() && !log.entries.isEmpty()) {
-        step.cluster.holder().group(group).log.takeSnapshot();
+        cluster.holder().group(group).log.takeSnapshot();
       }
       if (log.snapshot.isPresent()) {
         var snapshot = log.snapshot.orElseThrow();
@@ -44,7 +48,7 @@ record ModelBackup(Model model, Map<Integer, SavedLog> logs) {
             new SavedLog(snapshot, log.entries.stream().skip(snapshot.index() + 1).toList()));
       }
     }
-    return new ModelBackup(step.model.copy(), logs);
+    return new ModelBackup(model.copy(), logs);
   }
 
   /// @param wanted the zones to load, besides those that the journal changes

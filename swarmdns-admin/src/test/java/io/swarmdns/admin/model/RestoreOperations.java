@@ -212,7 +212,7 @@ final class RestoreOperations {
     }
   }
 
-  private static ByteString merge(ModelBackup backup, ModelCluster cluster) throws IOException {
+  static ByteString merge(ModelBackup backup, ModelCluster cluster) throws IOException {
     var groups = new ArrayList<RestoredGroup>();
     long nowMillis = cluster.holder().node.context.clock().millis();
     for (int group : backup.logs().keySet()) {

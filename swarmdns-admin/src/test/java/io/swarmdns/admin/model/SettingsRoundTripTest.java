@@ -33,6 +33,8 @@ class SettingsRoundTripTest {
         var atCopy = new ModelCommandLine(copy)) {
       var node = original.holder().node;
       node.importText(node.header(Model.BASE), ZoneOperations.apex(1) + "www 60 A 192.0.2.1\n");
+      node.importText(node.header(FilledSettings.PARENT), ZoneOperations.apex(1));
+      node.importText(node.header(FilledSettings.CHILD), ZoneOperations.apex(1));
       var change = SettingsChange.newBuilder();
       SettingKinds.where(SettingKind::isExported).forEach(kind -> change.addSet(variant.of(kind)));
       node.context.settings().change("test", _ -> Optional.of(change));

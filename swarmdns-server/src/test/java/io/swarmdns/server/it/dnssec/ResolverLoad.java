@@ -9,11 +9,7 @@ import io.swarmdns.testkit.peer.RunningServer;
 import io.swarmdns.testkit.peer.TestZoneFile;
 import io.swarmdns.testkit.time.Poll;
 import java.io.IOException;
-import java.net.DatagramPacket;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -45,7 +41,7 @@ final class ResolverLoad implements AutoCloseable {
   private static final int DATAGRAM_BYTES = 4096;
 
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-  private final DatagramSocket balancer = new DatagramSocket(0, InetAddress.getLoopbackAddress());
+  private final UdpBalancer balancer;
   private final AtomicInteger answers = new AtomicInteger();
   private final String zone;
   private final RunningServer unbound;
@@ -58,38 +54,12 @@ final class ResolverLoad implements AutoCloseable {
       Path directory, TestZoneFile file, Set<DNSKEYRecord> keys, List<InetSocketAddress> inService)
       throws IOException, InterruptedException {
     zone = file.origin();
-    var _ = threads.submit(() -> balance(inService));
+    balancer = new UdpBalancer(inService);
     var anchors =
         keys.stream().filter(key -> (key.getFlags() & DNSKEYRecord.Flags.SEP_KEY) != 0).toList();
-    var address = (InetSocketAddress) balancer.getLocalSocketAddress();
-    var kind = new ValidatingResolver(ValidatingResolver.Kind.UNBOUND, address, anchors);
+    var kind = new ValidatingResolver(ValidatingResolver.Kind.UNBOUND, balancer.address(), anchors);
     unbound = RunningServer.start(kind, directory, FreePort.choose(), List.of(file));
     queries = threads.submit(this::queryUntilClosed);
-  }
-
-  /// Forwards Unbound's queries until the socket is closed.
-  private int balance(List<InetSocketAddress> inService) throws IOException {
-    for (int count = 0; ; count++) {
-      var query = new DatagramPacket(new byte[DATAGRAM_BYTES], DATAGRAM_BYTES);
-      balancer.receive(query);
-      var servers = List.copyOf(inService);
-      var server = servers.get(count % servers.size());
-      var _ = threads.submit(() -> forward(query, server));
-    }
-  }
-
-  private boolean forward(DatagramPacket query, InetSocketAddress server) throws IOException {
-    try (var socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-      socket.setSoTimeout(Math.toIntExact(TIMEOUT.toMillis()));
-      socket.send(new DatagramPacket(query.getData(), query.getLength(), server));
-      var response = new DatagramPacket(new byte[DATAGRAM_BYTES], DATAGRAM_BYTES);
-      socket.receive(response);
-      response.setSocketAddress(query.getSocketAddress());
-      balancer.send(response);
-      return true;
-    } catch (SocketTimeoutException _) {
-      return false; // Unbound repeats the query.
-    }
   }
 
   private int queryUntilClosed() throws IOException {
