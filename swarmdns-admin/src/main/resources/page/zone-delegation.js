@@ -17,9 +17,17 @@ async function start(zone, again) {
   const path = `${zonePath(zone.origin)}/delegation`;
   /** @type {{ parent: string, removed: string[], added: string[], warnings: string[] }} */
   const { parent, removed, added, warnings } = await send("PUT", `${path}?dry_run`);
-  const lines = [...removed.map((line) => h("div.minus", `- ${line}`)), ...added.map((line) => h("div.plus", `+ ${line}`))];
+  const lines = [
+    ...removed.map((line) => h("div.minus", `- ${line}`)),
+    ...added.map((line) => h("div.plus", `+ ${line}`)),
+  ];
   const content = [
-    h("p", lines.length > 0 ? `These records of ${bare(parent)} will change:` : `${bare(parent)} already has the right records.`),
+    h(
+      "p",
+      lines.length > 0
+        ? `These records of ${bare(parent)} will change:`
+        : `${bare(parent)} already has the right records.`,
+    ),
     lines.length > 0 && h("div.lines.data", lines),
     news(warnings),
   ];

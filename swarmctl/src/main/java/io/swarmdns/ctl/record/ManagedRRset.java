@@ -1,10 +1,10 @@
 package io.swarmdns.ctl.record;
 
 import io.swarmdns.ctl.output.Columns;
-/// An RRset that the cluster maintains for the delegation of a child zone.
 import io.swarmdns.proto.NotedRRset;
 import java.util.List;
 
+/// An RRset that the cluster maintains for the delegation of a child zone.
 record ManagedRRset(String owner, String type, String child) {
   static final Columns<ManagedRRset> COLUMNS =
       Columns.<ManagedRRset>none()

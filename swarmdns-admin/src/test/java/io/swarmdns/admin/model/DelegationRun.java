@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-/// Runs random commands on nested zones, some of which have managed delegations. See
-/// [DelegationModel] for the expectations.
 
 import io.swarmdns.admin.backup.SavedZoneStreams;
 import io.swarmdns.authority.state.SizeThresholds;
@@ -26,6 +24,8 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
+/// Runs random commands on nested zones, some of which have managed delegations. See
+/// [DelegationModel] for the expectations.
 final class DelegationRun implements AutoCloseable {
   private static final String TOP = "a.test.";
   private static final String OVERLAY = "a.test..office";
@@ -77,7 +77,7 @@ final class DelegationRun implements AutoCloseable {
     CHANGE_SERVERS(3, DelegationRun::changeServers),
     EDIT_MANAGED_RECORD(1, DelegationRun::editManagedRecord),
     SIGN(3, (run, zone) -> run.attempt("zone sign " + zone)),
-    ROLL(2, (run, zone) -> run.attempt("dnssec roll " + zone)),
+    ROLL(2, DelegationRun::roll),
     UNSIGN(1, (run, zone) -> run.attempt("zone unsign " + zone)),
     WAIT(3, (run, _) -> run.pass(2)),
     CHANGE_PRIVACY(2, DelegationRun::changePrivacy),
@@ -131,6 +131,9 @@ final class DelegationRun implements AutoCloseable {
       var operation = step < 4 ? Operation.CREATE : pick(operations);
       boolean needsAbsentZone = operation == Operation.CREATE || operation == Operation.UNDELETE;
       var zones = ZONES.stream().filter(zone -> model.exists(zone) != needsAbsentZone).toList();
+      if (!needsAbsentZone && !model.parents.isEmpty() && oneIn(3)) {
+        zones = List.copyOf(model.parents.keySet());
+      }
       if (!zones.isEmpty() && operation.action.run(this, pick(zones))) {
         model.seen.add(operation);
       }
@@ -262,6 +265,14 @@ final class DelegationRun implements AutoCloseable {
                   .formatted(parent, DelegationModel.origin(child))));
     }
     return parent != null;
+  }
+
+  /// Leaves the zone in the middle of a rollover.
+  private boolean roll(String zone) throws Exception {
+    if (!model.info(zone).getIsSigned() && attempt("zone sign " + zone)) {
+      pass(2);
+    }
+    return attempt("dnssec roll " + zone);
   }
 
   private boolean pass(int stages) throws InterruptedException {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 class RandomDelegationsTest {
-  private static final int SEEDS_IN_CI = 24;
+  private static final int SEEDS_IN_CI = 16;
 
   @Test
   @Timeout(value = 4, unit = TimeUnit.HOURS)

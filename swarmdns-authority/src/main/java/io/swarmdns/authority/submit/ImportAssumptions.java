@@ -1,6 +1,7 @@
 package io.swarmdns.authority.submit;
 
 import io.swarmdns.authority.edit.ZoneCreationChecks;
+import io.swarmdns.authority.settings.DelegationSettings;
 import io.swarmdns.authority.settings.SourcePlans;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.Refused;
@@ -26,7 +27,18 @@ public record ImportAssumptions(GroupContext group, ImportHeader header, ImportB
     // The other zones of a plan can break a loop of ALIAS records.
     boolean awaitsTargets =
         header.getPlannedSteeringCount() > 0 || header.getInPlan() || isRestore();
-    return awaitsView || awaitsBase || (awaitsTargets && SourceRecord.anyIn(zone));
+    return awaitsView
+        || awaitsBase
+        || endsDelegation(zone)
+        || (awaitsTargets && SourceRecord.anyIn(zone));
+  }
+
+  /// Until then, the records of the delegation cannot be changed.
+  private boolean endsDelegation(ZoneVersion zone) {
+    return new DelegationSettings(group.state().clusterSettings())
+        .in(zone.id()).stream()
+            .anyMatch(setting ->
+                !header.getPlannedDelegationsOrDefault(setting.getKey().getName(), true));
   }
 
   /// The pools and policies of a deleted zone return only with the zone.

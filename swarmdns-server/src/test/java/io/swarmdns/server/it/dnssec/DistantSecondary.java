@@ -22,11 +22,11 @@ import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Record;
-/// A BIND secondary server that reaches each node through a slow link, and therefore serves each
-/// change late.
 import org.xbill.DNS.Section;
 import org.xbill.DNS.SimpleResolver;
 
+/// A BIND secondary server that reaches each node through a slow link, and therefore serves each
+/// change late.
 final class DistantSecondary implements ServerKind, AutoCloseable {
   /// The links by their local ports.
   private final Map<Integer, DelayProxy> links = new LinkedHashMap<>();

@@ -1,7 +1,6 @@
 package io.swarmdns.server.it.dnssec;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-/// Runs DNSSEC between zones of one cluster, without a command besides those that start each phase.
 
 import io.swarmdns.server.it.TestCluster;
 import io.swarmdns.server.it.TestNode;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.DSRecord;
 import org.xbill.DNS.Type;
 
+/// Runs DNSSEC between zones of one cluster, without a command besides those that start each phase.
 final class ManagedDelegationIT {
   private static final String PARENT = "parent." + NestedZones.ANCHOR;
   private static final String CHILD = "child." + PARENT;

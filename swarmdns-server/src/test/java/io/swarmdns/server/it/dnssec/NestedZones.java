@@ -4,10 +4,6 @@ import io.swarmdns.server.it.TestCluster;
 import io.swarmdns.server.it.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
-/// A signed zone, and a chain of zones below it with managed delegations. All timers are a few
-/// seconds, and each zone of the chain is in its own placement group.
-///
-/// @param chain starts with the child of [#ANCHOR]
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +11,10 @@ import java.util.stream.Stream;
 import org.xbill.DNS.DSRecord;
 import org.xbill.DNS.Type;
 
+/// A signed zone, and a chain of zones below it with managed delegations. All timers are a few
+/// seconds, and each zone of the chain is in its own placement group.
+///
+/// @param chain starts with the child of [#ANCHOR]
 record NestedZones(List<String> chain) {
   static final String ANCHOR = "anchor.test.";
   static final String POLICY = "fast";

@@ -9,9 +9,9 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
-/// Forwards a resolver's queries in turn to each server that is in service.
 import java.util.concurrent.Executors;
 
+/// Forwards a resolver's queries in turn to each server that is in service.
 final class UdpBalancer implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final int DATAGRAM_BYTES = 4096;
