@@ -36,7 +36,7 @@ public record ZoneCompletion(GroupState state, SubmitRequest request) {
         this::hasUnexpectedKeys,
         Refused.Kind.MOVING,
         "the DNSSEC keys of a deleted zone of this name are being reassigned: retry in a moment");
-    var completed = withoutSigning(edit, LOG::warn).withVersions(state::signed);
+    var completed = merged(edit).withVersions(state::signed).withVersions(zone -> withCorrectZonemd(zone, LOG::warn));
     refuseIf(
         completed,
         zone -> request.getFromBackup() && !zone.isSigned() && state.isSignedHere(zone.keyOwner()),
@@ -47,11 +47,11 @@ public record ZoneCompletion(GroupState state, SubmitRequest request) {
 
   /// Like [#complete], without the steps that depend on DNSSEC keys. Works on any node.
   EditRequest withoutSigning(EditRequest edit) throws ChangesetRefused {
-    return withoutSigning(edit, _ -> {});
+    return merged(edit).withVersions(zone -> withCorrectZonemd(zone, _ -> {}));
   }
 
-  private EditRequest withoutSigning(EditRequest edit, Consumer<String> warnings)
-      throws ChangesetRefused {
+  /// Adds the data that the zones keep from their current versions, or inherit.
+  private EditRequest merged(EditRequest edit) throws ChangesetRefused {
     refuseIf(
         edit,
         this::dropsTimedChanges,
@@ -63,9 +63,7 @@ public record ZoneCompletion(GroupState state, SubmitRequest request) {
             .markWholeZones(request, edit)
             .withVersions(this::withKeptNotes)
             .withVersions(zone -> AutomaticChanges.carryOver(state, request, zone, reach));
-    return new OverlayRequests(state)
-        .complete(request, completed)
-        .withVersions(zone -> withCorrectZonemd(zone, warnings));
+    return new OverlayRequests(state).complete(request, completed);
   }
 
   /// The serial, the RRsets of other writers and derived data can all differ from the file for

@@ -7,7 +7,7 @@ import io.swarmdns.zone.store.ZoneVersion;
 import java.util.List;
 import java.util.Optional;
 
-/// Warns an author that a change costs an unsigned zone its ZONEMD record ([UnsignedZonemd]).
+/// Warns an author that a change removes the ZONEMD record of an unsigned zone ([UnsignedZonemd]).
 public final class ZonemdWarnings {
   private ZonemdWarnings() {}
 

@@ -36,8 +36,8 @@ final class SerialRaiser implements SnapshotPartSink {
   private static final Logger LOG = LoggerFactory.getLogger(SerialRaiser.class);
   private static final int CHUNK_BYTES = 256 << 10;
 
-  /// The size of the largest zone stream that is loaded to recompute its ZONEMD digest. The limit
-  /// allows 1,600 bytes for each of the most records that [UnsignedZonemd] accepts.
+  /// The size of the largest zone stream that is loaded to recompute its ZONEMD digest. A zone at
+  /// the limit of [UnsignedZonemd] fits if its records average up to 1,600 bytes.
   static final int LOADED_BYTES_MAX = 16 << 20;
 
   private final SnapshotPartSink out;

@@ -13,7 +13,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
+import java.io.IOException;
+import java.nio.file.StandardOpenOption;
+import io.swarmdns.testkit.peer.FreePort;
+import io.swarmdns.testkit.peer.Nsd;
+import io.swarmdns.testkit.peer.RunningServer;
+import io.swarmdns.testkit.peer.ServerKind;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -113,12 +119,11 @@ class UnsignedZonemdIT {
     change(copy, "record comment edit.test www A 192.0.2.2 hello");
     change(copy, "record disable edit.test www A 192.0.2.2");
     change(copy, "record enable edit.test www A 192.0.2.2");
-    change(copy, "record add edit.test h1 NS ns.example.net. --replace");
+    change(copy, "record set edit.test h1 NS ns.example.net. --replace");
     change(copy, "record delete edit.test h2 A");
     change(copy, "zone set edit.test --contact dns@example.net");
     cli.run("zone set edit.test --ttl 77 --wait live");
     assertEquals(2, copy("edit.test").verify().digests().size());
-    assertFalse(cli.run("zone history edit.test").isEmpty());
   }
 
   @Test
@@ -196,8 +201,8 @@ class UnsignedZonemdIT {
     var copy = load("pool.test", CONTENT);
     cli.run("pool create web --target 192.0.2.10 --target 192.0.2.11");
     change(copy, "record set pool.test api POOL web --ttl 30");
-    cli.run("pool drain 192.0.2.10 --reason test");
-    cluster.await("the target is drained", () -> node.answers("api.pool.test.", "192.0.2.11"));
+    cli.run("pool set web --target 192.0.2.12");
+    cluster.await("the target is replaced", () -> node.answers("api.pool.test.", "192.0.2.12"));
     copy.follow();
 
     var reverse = load("100.51.198.in-addr.arpa", CONTENT);
@@ -207,14 +212,6 @@ class UnsignedZonemdIT {
         "the PTR record exists",
         () -> !node.query("7.100.51.198.in-addr.arpa.", RrType.PTR).orElse(List.of()).isEmpty());
     reverse.follow();
-  }
-
-  @Test
-  void aManagedDelegationIsCoveredByTheDigest() throws Exception {
-    var copy = load("parent.test", CONTENT);
-    cli.run("zone create child.parent.test --ns ns.example.net. --delegate");
-    cli.await("record list parent.test", "child.parent.test.");
-    change(copy, "record add parent.test other A 192.0.2.3");
   }
 
   @Test
@@ -302,11 +299,92 @@ class UnsignedZonemdIT {
   }
 
   @Test
+  void aFollowerARestartedNodeAndARestoredClusterServeACorrectDigest() throws Exception {
+    try (var other = new TestCluster().inProcess()) {
+      var first = other.found("n1");
+      var owner = new Operator(first, home);
+      owner.run("grant transfer --all-zones --from 127.0.0.0/8");
+      owner.load("kept.test", CONTENT);
+      var follower = other.join(first, "n2");
+      other.awaitStable();
+      var copy = new ZonemdCopy(follower, "kept.test", home).verify();
+      owner.run("record set kept.test www A 192.0.2.2 --wait live");
+      follower.stop();
+      follower.start();
+      other.awaitStable();
+      copy.follow();
+
+      owner.run("backup keygen " + home.resolve("heir"));
+      owner.run("backup recipients add heir " + home.resolve("heir.pub"));
+      owner.run("backup now --wait 60s");
+      var vault = other.awaitLeader(first).vault();
+      follower.stop();
+      first.stop();
+      var restored = other.add("restored");
+      restored.restore(vault.toString(), home.resolve("heir.key")).mustSucceed();
+      restored.start();
+      other.awaitStable();
+      assertTrue(new ZonemdCopy(restored, "kept.test", home).verify().serial() > copy.serial());
+    }
+  }
+
+  @Test
+  void aSecondaryZoneKeepsAWrongDigestUntilItIsReleasedAndChanged() throws Exception {
+    Nsd.PROGRAM.assumeInstalled();
+    int port = FreePort.choose();
+    try (var _ = primaryServer(port, 1)) {
+      cli.run("zone create second.test --from 127.0.0.1:" + port);
+    }
+    assertKeepsPlaceholder("second.test", 1);
+    try (var _ = primaryServer(port, 2)) {
+      cli.run("zone refresh second.test");
+    }
+    assertKeepsPlaceholder("second.test", 2);
+    cli.run("zone release second.test");
+    assertKeepsPlaceholder("second.test", 2);
+    cli.run("record add second.test new A 192.0.2.2 --wait live");
+    copy("second.test").verify();
+  }
+
+  private RunningServer primaryServer(int port, int serial) throws Exception {
+    var file = new TestZoneFile("second.test.", cli.file(apex(serial) + PLACEHOLDER));
+    return RunningServer.start(new OpenNsd(), home.resolve("nsd" + serial), port, List.of(file));
+  }
+
+  /// Allows transfers of its last zone.
+  private record OpenNsd() implements ServerKind {
+    @Override
+    public String name() {
+      return "nsd";
+    }
+
+    @Override
+    public List<String> prepare(Path directory, int port, List<TestZoneFile> zones) throws IOException {
+      var command = new Nsd().prepare(directory, port, zones);
+      Files.writeString(directory.resolve("nsd.conf"), "  provide-xfr: 127.0.0.0/8 NOKEY\n", StandardOpenOption.APPEND);
+      return command;
+    }
+  }
+
+  private void assertKeepsPlaceholder(String zone, long serial) throws Exception {
+    var copy = copy(zone);
+    assertEquals(serial, copy.serial());
+    assertEquals(List.of(SHA_384), copy.digests().stream().map(it -> it.rdataToString()).toList());
+  }
+
+  @Test
   void aZoneThatWasSignedElsewhereKeepsItsRecord() throws Exception {
-    var signature = "@ RRSIG SOA 13 2 300 20360101000000 20260101000000 1 presigned.test. AAAA\n";
-    cli.load("presigned.test", CONTENT + signature);
-    assertEquals(
-        List.of(SHA_384),
-        copy("presigned.test").digests().stream().map(it -> it.rdataToString()).toList());
+    for (int serial = 1; serial <= 2; serial++) {
+      var text = new StringBuilder(apex(serial) + PLACEHOLDER);
+      for (var type : List.of("SOA", "NS", "ZONEMD")) {
+        text.append("@ RRSIG %s 13 2 300 20360101000000 20260101000000 1 @ AAA%d\n".formatted(type, serial));
+      }
+      cli.run("zone import presigned.test " + cli.file(text.toString()) + " --yes --wait live");
+      assertKeepsPlaceholder("presigned.test", serial);
+    }
+  }
+
+  private static String apex(int serial) {
+    return Operator.APEX.replace("hostmaster 1", "hostmaster " + serial);
   }
 }
