@@ -36,7 +36,10 @@ public record ZoneCompletion(GroupState state, SubmitRequest request) {
         this::hasUnexpectedKeys,
         Refused.Kind.MOVING,
         "the DNSSEC keys of a deleted zone of this name are being reassigned: retry in a moment");
-    var completed = merged(edit).withVersions(state::signed).withVersions(zone -> withCorrectZonemd(zone, LOG::warn));
+    var completed =
+        merged(edit)
+            .withVersions(state::signed)
+            .withVersions(zone -> withCorrectZonemd(zone, LOG::warn));
     refuseIf(
         completed,
         zone -> request.getFromBackup() && !zone.isSigned() && state.isSignedHere(zone.keyOwner()),

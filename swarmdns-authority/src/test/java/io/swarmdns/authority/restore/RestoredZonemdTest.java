@@ -13,11 +13,11 @@ import io.swarmdns.zone.canonical.ZonemdCheck;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.DigestSum;
 import io.swarmdns.zone.store.SavedZone;
 import io.swarmdns.zone.store.UnsignedZonemd;
 import io.swarmdns.zone.store.VersionStamp;
-import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.TextSource;
 import java.io.IOException;
@@ -102,7 +102,8 @@ class RestoredZonemdTest {
   private ZoneVersion restore(ZoneVersion zone, int pieceBytes) throws IOException {
     var parts = new ArrayList<SnapshotPart>();
     var options = new RestoreOptions((_, _) -> RAISED, 0, "restore", "", List.of(), it -> it);
-    var raiser = new SerialRaiser(parts::add, options, _ -> false, ZoneId.parse("secondary.")::equals);
+    var raiser =
+        new SerialRaiser(parts::add, options, _ -> false, ZoneId.parse("secondary.")::equals);
     var header =
         SnapshotZone.newBuilder()
             .setOrigin(ZoneMessages.zone(zone.id()))
@@ -124,7 +125,9 @@ class RestoredZonemdTest {
     var step = parts.getLast().getHistory();
     assertEquals(state, parts.getFirst().getZone().getState());
     assertEquals(state, step.getAfter());
-    assertEquals(restored.digest(), DigestSum.after(zone.digest(), ZoneMessages.changes(step.getChanges().getChangesList())));
+    assertEquals(
+        restored.digest(),
+        DigestSum.after(zone.digest(), ZoneMessages.changes(step.getChanges().getChangesList())));
     return restored;
   }
 }

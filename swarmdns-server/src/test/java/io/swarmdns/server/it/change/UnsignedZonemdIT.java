@@ -8,18 +8,18 @@ import io.swarmdns.server.it.ApiClient;
 import io.swarmdns.server.it.Operator;
 import io.swarmdns.server.it.TestCluster;
 import io.swarmdns.server.it.TestNode;
-import io.swarmdns.zone.name.RrType;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Instant;
-import java.util.List;
-import java.io.IOException;
-import java.nio.file.StandardOpenOption;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.Nsd;
 import io.swarmdns.testkit.peer.RunningServer;
 import io.swarmdns.testkit.peer.ServerKind;
 import io.swarmdns.testkit.peer.TestZoneFile;
+import io.swarmdns.zone.name.RrType;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -215,6 +215,15 @@ class UnsignedZonemdIT {
   }
 
   @Test
+  void aManagedDelegationIsCoveredByTheDigest() throws Exception {
+    var copy = load("parent.test", CONTENT);
+    cli.load("child.parent.test", "");
+    cli.run("zone set child.parent.test --delegate");
+    cli.await("record list parent.test child NS", "ns.example.net.");
+    change(copy, "record add parent.test other A 192.0.2.3");
+  }
+
+  @Test
   void unsigningRemovesTheSignersDigest() throws Exception {
     load("signed.test", CONTENT);
     cli.run("dnssec policy digested --zonemd true");
@@ -223,8 +232,7 @@ class UnsignedZonemdIT {
     cli.run("zone unsign signed.test --now");
     cli.run("record set signed.test www A 192.0.2.2 --wait live");
     assertEquals(List.of(), copy("signed.test").digests());
-    cluster.await(
-        "the zone is unsigned", () -> !cli.run("dnssec status").contains("signed.test"));
+    cluster.await("the zone is unsigned", () -> !cli.run("dnssec status").contains("signed.test"));
     cli.run("record add signed.test @ ZONEMD " + SHA_384 + " --wait live");
     copy("signed.test").verify();
   }
@@ -359,9 +367,13 @@ class UnsignedZonemdIT {
     }
 
     @Override
-    public List<String> prepare(Path directory, int port, List<TestZoneFile> zones) throws IOException {
+    public List<String> prepare(Path directory, int port, List<TestZoneFile> zones)
+        throws IOException {
       var command = new Nsd().prepare(directory, port, zones);
-      Files.writeString(directory.resolve("nsd.conf"), "  provide-xfr: 127.0.0.0/8 NOKEY\n", StandardOpenOption.APPEND);
+      Files.writeString(
+          directory.resolve("nsd.conf"),
+          "  provide-xfr: 127.0.0.0/8 NOKEY\n",
+          StandardOpenOption.APPEND);
       return command;
     }
   }
@@ -377,7 +389,9 @@ class UnsignedZonemdIT {
     for (int serial = 1; serial <= 2; serial++) {
       var text = new StringBuilder(apex(serial) + PLACEHOLDER);
       for (var type : List.of("SOA", "NS", "ZONEMD")) {
-        text.append("@ RRSIG %s 13 2 300 20360101000000 20260101000000 1 @ AAA%d\n".formatted(type, serial));
+        text.append(
+            "@ RRSIG %s 13 2 300 20360101000000 20260101000000 1 @ AAA%d\n"
+                .formatted(type, serial));
       }
       cli.run("zone import presigned.test " + cli.file(text.toString()) + " --yes --wait live");
       assertKeepsPlaceholder("presigned.test", serial);
