@@ -93,6 +93,10 @@ public final class PlannedSettings {
     if (declared.hasPrivate()) {
       header.setPlannedPrivate(declared.getPrivate()).setPrivate(declared.getPrivate());
     }
+    // A declared `signed: true` takes effect after the import, with its own policy.
+    if (declared.hasSigned() || (all.getZoneDefaults().hasSign() && !all.getZoneDefaults().getSign())) {
+      header.setSign(false);
+    }
     if (prunesZones || declared.getIgnoreCount() > 0) {
       header.setIgnore(IgnoredRecords.newBuilder().addAllPatterns(declared.getIgnoreList()));
     }

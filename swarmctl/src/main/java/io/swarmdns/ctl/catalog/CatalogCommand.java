@@ -1,5 +1,6 @@
 package io.swarmdns.ctl.catalog;
 
+import io.swarmdns.ctl.command.NodeVersions;
 import io.swarmdns.ctl.command.CommandGroup;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.IncludePrivateOption;
@@ -241,6 +242,7 @@ public final class CatalogCommand extends CommandGroup {
         "Examples:",
         "  swarmctl catalog template customers --from 192.0.2.9 --key transfer.example.org",
         "  swarmctl catalog template everywhere --group 0",
+        "  swarmctl catalog template dnssec-policy-standard --policy default",
         "  swarmctl catalog template customers --delete"
       })
   static final class Template extends SwarmCommand {
@@ -249,7 +251,8 @@ public final class CatalogCommand extends CommandGroup {
             .with("TEMPLATE", "name", CatalogTemplateSetting::getName)
             .with("PRIMARY", "from", Template::from)
             .with("KEY", "key", setting -> Cells.orNull(setting.getTemplate().getKey()))
-            .with("GROUP", "group", Template::group);
+            .with("GROUP", "group", Template::group)
+            .with("DNSSEC POLICY", "signing_policy", setting -> Cells.orNull(setting.getTemplate().getSigningPolicy()));
 
     @Parameters(
         index = "0",
@@ -267,6 +270,14 @@ public final class CatalogCommand extends CommandGroup {
         description = "Placement group for the member zones; group 0 is on every node.")
     private @Nullable Integer group;
 
+    @Option(
+        names = "--policy",
+        paramLabel = "POLICY",
+        description =
+            "Sign new member zones that arrive unsigned with this DNSSEC policy, such as default."
+                + " Existing members do not change.")
+    private String policy = "";
+
     @Option(names = "--delete", description = "Delete the template.")
     private boolean delete;
 
@@ -282,10 +293,10 @@ public final class CatalogCommand extends CommandGroup {
     @Override
     protected void checkArguments() {
       primaries.check();
-      boolean says = primaries.areGiven() || group != null;
+      boolean says = primaries.areGiven() || group != null || !policy.isEmpty();
       if (name.isEmpty() ? says || delete : says == delete) {
         throw CommandFailure.usage(
-            "specify NAME with --from or --group to set a template, NAME with"
+            "specify NAME with --from, --group or --policy to set a template, NAME with"
                 + " --delete to delete one, or no arguments to list the templates");
       }
     }
@@ -302,8 +313,12 @@ public final class CatalogCommand extends CommandGroup {
           throw CommandFailure.usage(
               "--forward-updates does not apply to a template; use it with swarmctl catalog follow");
         }
+        if (!policy.isEmpty()) {
+          NodeVersions.requireSupport(session, "--policy", NodeVersions.LEVEL_OF_0_4);
+        }
         var template =
             CatalogTemplate.newBuilder()
+                .setSigningPolicy(policy)
                 .addAllAddresses(given.getAddressesList())
                 .setKey(given.getKey())
                 .setZonemd(given.getZonemd())

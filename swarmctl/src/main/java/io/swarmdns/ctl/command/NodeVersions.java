@@ -11,6 +11,7 @@ public final class NodeVersions {
   private static final int LEVEL_OF_0_2 = 11;
 
   public static final int LEVEL_OF_0_3 = 12;
+  public static final int LEVEL_OF_0_4 = 13;
 
   private NodeVersions() {}
 

@@ -38,6 +38,7 @@ final class ZoneCopyCommand extends SwarmCommand {
   @Mixin private EditOptions edit = new EditOptions();
   @Mixin private PlacementOption placement = new PlacementOption();
   @Mixin private PrivateOption privacy = new PrivateOption();
+  @Mixin private NoSignOption noSign = new NoSignOption();
 
   @Override
   protected void checkArguments() {
@@ -58,6 +59,7 @@ final class ZoneCopyCommand extends SwarmCommand {
             .setCopyOf(source)
             .setMustBeNew(true)
             .setPrivate(privacy.isGiven());
+    noSign.applyTo(header);
     return GeneratedImportCall.run(session, edit, placement.applyTo(header).build(), "zone copy");
   }
 }

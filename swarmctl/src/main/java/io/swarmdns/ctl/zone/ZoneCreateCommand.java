@@ -61,6 +61,7 @@ final class ZoneCreateCommand extends SwarmCommand {
   @Mixin private PrimaryOptions primaries = new PrimaryOptions();
 
   @Mixin private PrivateOption privacy = new PrivateOption();
+  @Mixin private NoSignOption noSign = new NoSignOption();
 
   @Option(
       names = "--ns",
@@ -108,6 +109,9 @@ final class ZoneCreateCommand extends SwarmCommand {
     if (file != null && !nameServers.isEmpty()) {
       throw CommandFailure.usage(
           "--ns and --file cannot be used together: the name servers come from the zone file");
+    }
+    if (sign && noSign.isGiven()) {
+      throw CommandFailure.usage("--sign and --no-sign cannot be used together");
     }
     primaries.check();
     if (primaries.areGiven() && (file != null || !nameServers.isEmpty() || contact != null)) {
@@ -207,7 +211,7 @@ final class ZoneCreateCommand extends SwarmCommand {
       return create(session, ZoneEdit.newBuilder().setOverlay(true));
     }
     if (file != null) {
-      return ZoneImportCommand.forNewZone(edit, placement, privacy)
+      return ZoneImportCommand.forNewZone(edit, placement, privacy, noSign)
           .importFile(session, ZoneFileArguments.of(file, zone.id(), zone.view()));
     }
     var names = new NamePrompt(session).names(zone.id());
@@ -237,6 +241,7 @@ final class ZoneCreateCommand extends SwarmCommand {
   private ExitCode create(CommandSession session, ZoneEdit.Builder creation)
       throws InterruptedException {
     creation.setOrigin(zone.id()).setPrivate(privacy.isGiven());
+    noSign.applyTo(creation);
     return EditRunner.run(session, edit, edit.changeset(zone.id()).addZones(creation).build());
   }
 

@@ -1,5 +1,7 @@
 package io.swarmdns.ctl.zone;
 
+import java.util.stream.Stream;
+import java.util.Objects;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.NamePrompt;
 import io.swarmdns.ctl.command.NodeVersions;
@@ -25,7 +27,8 @@ import picocli.CommandLine.Option;
       "Examples:",
       "  swarmctl zone defaults",
       "  swarmctl zone defaults --ns ns1.example.net --ns ns2.example.net",
-      "  swarmctl zone defaults --contact dns@example.net --serials date"
+      "  swarmctl zone defaults --contact dns@example.net --serials date",
+      "  swarmctl zone defaults --sign --policy customers"
     })
 final class ZoneDefaultsCommand extends SwarmCommand {
   /// How an edit increments the SOA serial.
@@ -39,7 +42,9 @@ final class ZoneDefaultsCommand extends SwarmCommand {
           .with("NAME SERVERS", "name_servers", ZoneDefaults::getNameServersList)
           .with("CONTACT", "contact", defaults -> Cells.orNull(defaults.getContact()))
           .with("SERIAL FORMAT", "serials", defaults -> serials(defaults).name())
-          .with("PROTECT", "protect", ZoneDefaults::getProtect);
+          .with("PROTECT", "protect", ZoneDefaults::getProtect)
+          .with("SIGN", "sign", ZoneDefaults::getSign)
+          .with("DNSSEC POLICY", "signing_policy", defaults -> Cells.orNull(defaults.getSigningPolicy()));
 
   @Option(
       names = "--ns",
@@ -74,6 +79,20 @@ final class ZoneDefaultsCommand extends SwarmCommand {
           "Protect all new and existing zones, except those with swarmctl zone set --no-protect.")
   private @Nullable Boolean protect;
 
+  @Option(
+      names = "--sign",
+      negatable = true,
+      description =
+          "Sign each new public primary zone of the default view, unless it arrives signed or is"
+              + " created with --no-sign. Existing zones do not change.")
+  private @Nullable Boolean sign;
+
+  @Option(
+      names = "--policy",
+      paramLabel = "NAME",
+      description = "DNSSEC policy with which new zones are signed; see swarmctl dnssec policy.")
+  private @Nullable String policy;
+
   private static Serial serials(ZoneDefaults defaults) {
     return defaults.getDatedSerials() ? Serial.date : Serial.count;
   }
@@ -82,7 +101,7 @@ final class ZoneDefaultsCommand extends SwarmCommand {
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = GetZoneDefaultsRequest.getDefaultInstance();
     var now = session.cluster().call(admin -> admin.getZoneDefaults(request));
-    if (nameServers.isEmpty() && contact == null && serials == null && protect == null) {
+    if (nameServers.isEmpty() && Stream.of(contact, serials, protect, sign, policy).allMatch(Objects::isNull)) {
       session.show(COLUMNS, now);
       return ExitCode.DONE;
     }
@@ -102,6 +121,15 @@ final class ZoneDefaultsCommand extends SwarmCommand {
     if (protect != null) {
       NodeVersions.requireSupport(session, "--protect");
       next.setProtect(protect);
+    }
+    if (sign != null || policy != null) {
+      NodeVersions.requireSupport(session, "--sign", NodeVersions.LEVEL_OF_0_4);
+    }
+    if (sign != null) {
+      next.setSign(sign).setSigningPolicy(sign ? now.getSigningPolicy() : "");
+    }
+    if (policy != null) {
+      next.setSigningPolicy(policy);
     }
     session.cluster().call(admin -> admin.setZoneDefaults(next.build()));
     session.done("zone defaults updated; the records of existing zones are unchanged");

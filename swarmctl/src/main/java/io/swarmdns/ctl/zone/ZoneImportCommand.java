@@ -59,6 +59,7 @@ final class ZoneImportCommand extends SwarmCommand {
   @Mixin private ZoneFileOptions fileOptions = new ZoneFileOptions();
 
   @Mixin private PrivateOption privacy = new PrivateOption();
+  @Mixin private NoSignOption noSign = new NoSignOption();
 
   @Mixin private ViewOption view = new ViewOption();
 
@@ -120,11 +121,12 @@ final class ZoneImportCommand extends SwarmCommand {
 
   /// Returns the import behind `zone create --file`.
   static ZoneImportCommand forNewZone(
-      EditOptions edit, PlacementOption placement, PrivateOption privacy) {
+      EditOptions edit, PlacementOption placement, PrivateOption privacy, NoSignOption noSign) {
     var command = new ZoneImportCommand();
     command.edit = edit;
     command.placement = placement;
     command.privacy = privacy;
+    command.noSign = noSign;
     command.mustBeNew = true;
     return command;
   }
@@ -155,6 +157,7 @@ final class ZoneImportCommand extends SwarmCommand {
               .setMustBeNew(mustBeNew)
               .setOverlay(overlay)
               .setPrivate(privacy.isGiven());
+      noSign.applyTo(header);
       var call = new ZoneImportCall(placement.applyTo(header).build(), text.content());
       var code = submit(session, file, text, steering, call);
       if (code == ExitCode.REFUSED

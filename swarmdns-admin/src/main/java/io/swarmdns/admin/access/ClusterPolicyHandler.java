@@ -1,5 +1,6 @@
 package io.swarmdns.admin.access;
 
+import io.swarmdns.authority.settings.DefaultSigning;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
@@ -52,6 +53,7 @@ public record ClusterPolicyHandler(AdminContext context) {
       SettingsWriter.requireLevel(now, FeatureLevel.GUARDS);
       checked.setProtect(true);
     }
+    addSigning(now, wanted, checked);
     for (var server : wanted.getNameServersList()) {
       checked.addNameServers(Arguments.owner(server, DomainName.ROOT).toString());
     }
@@ -59,5 +61,22 @@ public record ClusterPolicyHandler(AdminContext context) {
       checked.setContact(Arguments.mailbox(wanted.getContact(), DomainName.ROOT).toString());
     }
     return checked.build();
+  }
+
+  /// A client that does not know the fields must not clear them.
+  private static void addSigning(Settings now, ZoneDefaults wanted, ZoneDefaults.Builder checked) {
+    var chosen = wanted.hasSign() ? wanted : now.zoneDefaults();
+    var policy = wanted.getSigningPolicy();
+    checked.clearSign().clearSigningPolicy();
+    if (!chosen.getSign()) {
+      if (!policy.isEmpty()) {
+        throw Arguments.invalid("a DNSSEC policy for new zones requires --sign, or sign: true");
+      }
+      return;
+    }
+    SettingsWriter.requireLevel(now, FeatureLevel.DEFAULT_SIGNING);
+    Arguments.requireSigningPolicy(now, policy);
+    var name = policy.isEmpty() ? chosen.getSigningPolicy() : policy;
+    checked.setSign(true).setSigningPolicy(DefaultSigning.namesStoredPolicy(name) ? name : "");
   }
 }

@@ -1,5 +1,6 @@
 package io.swarmdns.admin.declare;
 
+import java.util.Set;
 import io.swarmdns.admin.access.GrantAdvice;
 import io.swarmdns.admin.access.GrantHandler;
 import io.swarmdns.admin.rpc.Arguments;
@@ -125,7 +126,7 @@ final class AccessDeclarations {
         differences.stream()
             .filter(SettingDifference::isRemoval)
             .map(SettingDifference::key)
-            .filter(key -> key.getKind() == Kind.TSIG_KEY || key.getKind() == Kind.VIEW)
+            .filter(key -> Set.of(Kind.TSIG_KEY, Kind.VIEW, Kind.SIGNING_POLICY).contains(key.getKind()))
             .collect(Collectors.toSet());
     for (var user : removed.isEmpty() ? List.<Setting>of() : draft.now().all()) {
       SettingReferences.of(user)

@@ -25,13 +25,14 @@ import io.swarmdns.zone.name.ZoneId;
 /// draft. The handlers of the single operations validate them.
 record ClusterDeclarations(Draft draft, GroupHandlerRegistry groups) {
   void add() {
-    draft.check("zone_defaults", 0, this::addZoneDefaults);
-    addServers();
+    // The zone defaults and the catalog templates refer to the policies.
     draft.eachChanged(
         "signing_policies",
         Kind.SIGNING_POLICY,
         Declarations::getSigningPoliciesList,
         this::addSigningPolicy);
+    draft.check("zone_defaults", 0, this::addZoneDefaults);
+    addServers();
     draft.pruning.select("signing_policies", Kind.SIGNING_POLICY).forEach(draft::remove);
     draft.eachChanged(
         "backup_recipients",
@@ -58,6 +59,10 @@ record ClusterDeclarations(Draft draft, GroupHandlerRegistry groups) {
     if (draft.scope.isAll() && defaults.getProtect() && !wanted.hasProtect()) {
       draft.pruning.keepForSafety(
           "the default protection of zones; declare protect: true or false in zone-defaults");
+    }
+    if (draft.scope.isAll() && defaults.getSign() && !wanted.hasSign()) {
+      draft.pruning.keepForSafety(
+          "the default signing of new zones; declare sign: true or false in zone-defaults");
     }
   }
 

@@ -1,5 +1,7 @@
 package io.swarmdns.admin.declare;
 
+import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.authority.settings.DefaultSigning;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.settings.SettingKind;
 import io.swarmdns.authority.settings.SettingKinds;
@@ -71,7 +73,7 @@ record ClusterExport(
         .forEach(pool ->
             pool.getPoolBuilder().getTargetsBuilderList().forEach(TargetSpec.Builder::clearState));
     for (var id : zones.keySet()) {
-      var zone = zone(id);
+      var zone = withChoiceOfSigning(zone(id));
       if (zone.getAllFields().size() > 1) {
         all.addZones(zone);
       }
@@ -94,6 +96,15 @@ record ClusterExport(
                       + " has DNSSEC parameters or keys outside any policy; only a backup contains them"));
     }
     return reply;
+  }
+
+  /// Without `signed: false`, the defaults would sign an unsigned zone in another cluster.
+  private DeclaredZone withChoiceOfSigning(DeclaredZone zone) {
+    boolean wouldBeSigned =
+        new DefaultSigning(settings, ZoneId.parse(zone.getName())).policyOfDefaults().isPresent()
+            && !zone.getPrivate()
+            && hasOwnRecords(zone.getName());
+    return wouldBeSigned && !zone.hasSigned() ? zone.toBuilder().setSigned(false).build() : zone;
   }
 
   private static boolean hasOwnParameters(SignedZone zone) {

@@ -1,5 +1,6 @@
 package io.swarmdns.admin.declare;
 
+import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.DeclaredZone;
 import io.swarmdns.zone.name.ZoneId;
 
@@ -21,9 +22,14 @@ record OmittedZoneSettings(
     }
     if (!draft.scope.isStated()
         && !present.getSigningPolicy().isEmpty()
+        && !isSignedByDefault()
         && wanted.getSigningPolicy().isEmpty()) {
       draft.pruning.reportUnpruned("the signing policy of " + id);
     }
+  }
+
+  private boolean isSignedByDefault() {
+    return all.draft.before.zoneKeys(id).filter(SignedZone::getByDefault).isPresent();
   }
 
   private void keep(String format) {
@@ -36,7 +42,7 @@ record OmittedZoneSettings(
   private void reportDrift() {
     var reply = all.draft.reply;
     var file = all.file(id);
-    if (present.getSigned() && !wanted.hasSigned()) {
+    if (present.getSigned() && !wanted.hasSigned() && !isSignedByDefault()) {
       reply
           .setZonesDiffer(true)
           .addKept("the signing of " + id + "; declare signed: true or false");

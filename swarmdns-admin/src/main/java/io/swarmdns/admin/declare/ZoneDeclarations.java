@@ -1,5 +1,6 @@
 package io.swarmdns.admin.declare;
 
+import io.swarmdns.authority.settings.DefaultSigning;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.settings.ZoneReservations;
@@ -121,6 +122,16 @@ final class ZoneDeclarations {
 
   boolean willExist(ZoneId id) {
     return cluster.zones().containsKey(id.toString()) || draft.declaresZone(id.toString());
+  }
+
+  /// Whether this run enables the default signing that covers a new public zone. The plan of the
+  /// zone's file knows only the stored defaults.
+  boolean getsDeclaredDefaultSigning(ZoneId id) {
+    return !draft.before.zoneDefaults().getSign()
+        && new DefaultSigning(draft.now(), id).policyOfDefaults().isPresent()
+        && file(id).getZoneIsNew()
+        && !file(id).getIsSigned()
+        && !draft.wanted(id.toString()).hasSigned();
   }
 
   boolean willBePrivate(ZoneId id) {

@@ -1,5 +1,6 @@
 package io.swarmdns.admin.dnssec;
 
+import io.swarmdns.authority.settings.SettingReferences;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
@@ -295,7 +296,13 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
       }
       change.addSet(Setting.newBuilder().setKey(key).setSigningPolicy(wanted));
     } else {
-      change.addRemove(key);
+      var users = new SettingReferences(now).usersOf(key);
+      if (!users.isEmpty()) {
+        throw Arguments.failedPrecondition(
+            "cannot delete the DNSSEC policy %s, because new zones get it from %s; choose another policy there first"
+                .formatted(name, String.join(", ", users)));
+      }
+      change.addRemove(key).setRemovesOnlyUnused(true);
     }
     return change;
   }

@@ -40,7 +40,7 @@ public record SignZoneHandler(AdminContext context, DnssecHandler signing) {
       requireConsistent(request);
     }
     awaitZone(zone);
-    requirePolicy(request.getPolicy());
+    Arguments.requireSigningPolicy(context.clusterSettings(), request.getPolicy());
     requireSignable(zone);
     try {
       if (request.getAutomatic()) {
@@ -232,15 +232,6 @@ public record SignZoneHandler(AdminContext context, DnssecHandler signing) {
     var zone = signing.lease(id);
     zone.ifPresent(Lease::close);
     return zone.isPresent();
-  }
-
-  private void requirePolicy(String name) {
-    if (!name.isEmpty()
-        && !name.equals(Settings.DEFAULT_POLICY)
-        && context.clusterSettings().get(Kind.SIGNING_POLICY, name).isEmpty()) {
-      throw Arguments.failedPrecondition(
-          "DNSSEC policy " + name + " not found; see swarmctl dnssec policy");
-    }
   }
 
   private void requireSignable(ZoneId zone) {

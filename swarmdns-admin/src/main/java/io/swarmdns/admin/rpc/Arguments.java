@@ -1,5 +1,6 @@
 package io.swarmdns.admin.rpc;
 
+import io.swarmdns.authority.settings.DefaultSigning;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.edit.ChangesetParser;
@@ -69,6 +70,14 @@ public final class Arguments {
                     + printable(name)
                     + " not found; see "
                     + ShellCommand.of("swarmctl").withAll(List.of(command.split(" ", -1)))));
+  }
+
+  /// Fails with FAILED_PRECONDITION unless the DNSSEC policy exists. An empty name is the default.
+  public static void requireSigningPolicy(Settings now, String name) {
+    var missing = DefaultSigning.missingPolicy(now, name);
+    if (missing.isPresent()) {
+      throw failedPrecondition(missing.get());
+    }
   }
 
   /// Returns the setting of an enrolled node, or fails with NOT_FOUND.

@@ -202,8 +202,8 @@ public record CatalogHandler(AdminContext context, PrimaryServerHandler primarie
         });
   }
 
-  /// Sets or deletes a template, which specifies the primary servers for the member zones of one
-  /// catalog group.
+  /// Sets or deletes a template, which specifies the primary servers or the DNSSEC policy for the
+  /// member zones of one catalog group.
   public Done setTemplate(Actor actor, CatalogTemplateSetting request) throws InterruptedException {
     context.requireLevel(FeatureLevel.TRANSFERS);
     var name = request.getName();
@@ -238,6 +238,10 @@ public record CatalogHandler(AdminContext context, PrimaryServerHandler primarie
     var template = request.getTemplate().toBuilder();
     if (template.getValidateDnssec()) {
       SettingsWriter.requireLevel(now, FeatureLevel.GUARDS);
+    }
+    if (!template.getSigningPolicy().isEmpty()) {
+      SettingsWriter.requireLevel(now, FeatureLevel.DEFAULT_SIGNING);
+      Arguments.requireSigningPolicy(now, template.getSigningPolicy());
     }
     if (template.getAddressesCount() > 0) {
       var addresses = primaries.externalAddresses(template.getAddressesList(), template.hasTrust());

@@ -30,6 +30,7 @@ final class DeclaredSettings {
       TargetSpec state
       PrimarySource asked given member overridden
       FollowedCatalog removals_allowed
+      SignedZone by_default
       """;
 
   /// The fields that describe the nodes of one cluster.

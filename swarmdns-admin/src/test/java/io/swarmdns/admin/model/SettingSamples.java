@@ -44,6 +44,7 @@ final class SettingSamples {
           CATALOG_STANDING,
           OFFERED_CATALOG,
           SIGNED_ZONE,
+          PENDING_SIGNING,
           KEY_SEAL,
           ZONE_METADATA,
           DELETED_ZONE_KEYS,

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.catalog;
 
+import java.util.stream.Stream;
 import io.swarmdns.authority.catalog.CatalogContent.Member;
 import io.swarmdns.proto.CatalogMember;
 import io.swarmdns.proto.CatalogTemplate;
@@ -11,7 +12,8 @@ import java.util.function.ToIntFunction;
 
 /// Derives the [PrimarySource] setting (primary servers and TSIG key) of a catalog's member zones.
 /// A member uses the first template that matches one of the member's `group` values. Without a
-/// template, the member uses the catalog's own primary servers.
+/// template, the member uses the catalog's own primary servers. The DNSSEC policy is selected
+/// separately, so that one group can name the servers and another the policy.
 ///
 /// @param source the setting of the catalog zone itself
 /// @param templates the templates, by value of the `group` property
@@ -56,7 +58,19 @@ record MemberZoneConfig(
   }
 
   private Optional<CatalogTemplate> template(Member member) {
-    return member.groups().stream().filter(templates::containsKey).map(templates::get).findFirst();
+    return matching(member).filter(template -> !hasOnlyPolicy(template)).findFirst();
+  }
+
+  private Stream<CatalogTemplate> matching(Member member) {
+    return member.groups().stream().filter(templates::containsKey).map(templates::get);
+  }
+
+  private static boolean hasOnlyPolicy(CatalogTemplate template) {
+    return !template.getSigningPolicy().isEmpty() && template.getAddressesCount() == 0 && !template.hasGroup();
+  }
+
+  private String signingPolicy(Member member) {
+    return matching(member).map(CatalogTemplate::getSigningPolicy).filter(name -> !name.isEmpty()).findFirst().orElse("");
   }
 
   private PrimarySource.Builder primaries(Optional<CatalogTemplate> template) {
@@ -85,6 +99,7 @@ record MemberZoneConfig(
         .setCatalog(catalog.toString())
         .setId(member.id())
         .setHeir(member.newOwner().map(ZoneId::toString).orElse(""))
+        .setSigningPolicy(signingPolicy(member))
         .build();
   }
 }

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.dnssec;
 
+import io.swarmdns.proto.SigningKey.Stage;
 import io.grpc.Status;
 import io.swarmdns.authority.dnssec.keys.HsmZoneKeys;
 import io.swarmdns.authority.dnssec.keys.ZoneKeys;
@@ -55,6 +56,7 @@ public record DnssecOperations(SettingsWriter settings, ZoneKeyGenerator keys) {
       Optional<ImportedKeys> imported)
       throws InterruptedException {
     var key = Settings.key(Kind.SIGNED_ZONE, zone.toString());
+    var ofDefault = cluster().zoneKeys(zone).filter(SignedZone::getByDefault);
     settings.change(
         author,
         now -> {
@@ -62,6 +64,9 @@ public record DnssecOperations(SettingsWriter settings, ZoneKeyGenerator keys) {
           if (known.isPresent()) {
             imported.ifPresent(each -> each.requireSameKeys(known.get()));
             var next = withNsec3(resumed(known.get(), policy), nsec3);
+            if (imported.isEmpty() && replacesKeys(now, known.get(), next)) {
+              next = keys.withInitialKeys(zone, next.toBuilder().clearKeys(), keys.seal());
+            }
             return next.equals(known.get())
                 ? Optional.empty()
                 : Optional.of(changed(now, zone, next));
@@ -85,6 +90,55 @@ public record DnssecOperations(SettingsWriter settings, ZoneKeyGenerator keys) {
             deleteGeneratedKeys(zone, rejected);
           }
         });
+    var current = cluster().zoneKeys(zone);
+    if (ofDefault.isPresent() && current.isPresent()) {
+      HsmZoneKeys.deleteRetired(zone, ofDefault.get(), current.get(), cluster(), keys.sealer().hsm());
+    }
+  }
+
+  /// Whether a chosen policy needs other keys than those that the zone got by default, and no
+  /// resolver can trust the zone's keys yet. They are then replaced without a rollover.
+  private static boolean replacesKeys(Settings now, SignedZone before, SignedZone after) {
+    var old = now.signingPolicy(before);
+    var chosen = now.signingPolicy(after);
+    boolean needsOtherKeys =
+        SigningPolicyValues.algorithm(old) != SigningPolicyValues.algorithm(chosen)
+            || old.getTwoKeys() != chosen.getTwoKeys()
+            || old.getDevice() != chosen.getDevice();
+    return before.getByDefault() && needsOtherKeys && !mayHaveDs(before);
+  }
+
+  /// Whether the parent zone may have DS records for the zone. Returns false only for keys that the
+  /// cluster manages alone, and for which it has neither seen nor requested a DS record.
+  public static boolean mayHaveDs(SignedZone zone) {
+    return zone.getManual()
+        || zone.hasOffline()
+        || zone.getForeignKeysCount() > 0
+        || zone.getParentKeysCount() + zone.getParentDsCount() > 0
+        || zone.getKeysList().stream()
+            .anyMatch(key -> key.hasEntry() && key.getEntry().getStage() != Stage.COMING);
+  }
+
+  /// Replaces a `PENDING_SIGNING` setting with new keys. Has no effect if that setting has changed.
+  /// The keys of a concurrent command take precedence.
+  public void signByDefault(String author, ZoneId zone, Setting pending) throws InterruptedException {
+    var key = Settings.key(Kind.SIGNED_ZONE, zone.toString());
+    settings.change(
+        author,
+        now -> {
+          if (!pending.equals(now.byKey().get(pending.getKey()))) {
+            return Optional.empty();
+          }
+          var change = SettingsChange.newBuilder().addExpected(pending).addRemove(pending.getKey());
+          if (now.zoneKeys(zone).isEmpty()) {
+            var signed =
+                SignedZone.newBuilder().setPolicy(pending.getPendingSigning().getPolicy()).setByDefault(true);
+            var withKeys = keys.withInitialKeys(zone, signed, keys.sealFor(now, change));
+            change.addAbsent(key).addSet(Setting.newBuilder().setKey(key).setSignedZone(withKeys));
+          }
+          return Optional.of(change);
+        },
+        rejected -> deleteGeneratedKeys(zone, rejected));
   }
 
   /// Enables signing for a zone with the keys of a deleted zone of the same name. Has no effect if
@@ -113,7 +167,7 @@ public record DnssecOperations(SettingsWriter settings, ZoneKeyGenerator keys) {
     var next = KeyRollover.resumeSigning(before, keys.clock().millis());
     return policy.isEmpty()
         ? next
-        : next.toBuilder().setPolicy(policy).clearOwnPolicy().clearNsec3().build();
+        : next.toBuilder().setPolicy(policy).clearOwnPolicy().clearNsec3().clearByDefault().build();
   }
 
   /// Deletes the HSM keys that were generated for a rejected settings change. The next attempt
@@ -179,11 +233,17 @@ public record DnssecOperations(SettingsWriter settings, ZoneKeyGenerator keys) {
     return true;
   }
 
-  /// Starts unsigning a zone.
+  /// Starts unsigning a zone. A new zone that still awaits its default signing stays unsigned.
   ///
   /// @param atOnce whether to remove the signatures even if the parent zone still has a DS record
   public boolean unsign(String author, ZoneId zone, boolean atOnce) throws InterruptedException {
-    return force(author, zone, before -> KeyRollover.startUnsigning(before, atOnce));
+    settings.change(
+        author,
+        now ->
+            now.get(Kind.PENDING_SIGNING, zone)
+                .map(pending -> SettingsChange.newBuilder().addExpected(pending).addRemove(pending.getKey())));
+    return force(
+        author, zone, before -> KeyRollover.startUnsigning(before.toBuilder().clearByDefault().build(), atOnce));
   }
 
   /// Records the operator's confirmation that the parent zone has exactly the required DS records.

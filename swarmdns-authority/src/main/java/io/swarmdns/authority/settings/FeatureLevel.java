@@ -145,6 +145,9 @@ public final class FeatureLevel {
   /// The cluster can maintain delegations, and records the lagging servers of a parent zone.
   public static final int DELEGATIONS = 13;
 
+  /// The zone defaults and catalog templates can have new zones signed.
+  public static final int DEFAULT_SIGNING = 13;
+
   /// The highest feature level that this build supports.
   public static final int CURRENT = 13;
 

@@ -69,6 +69,7 @@ public final class SettingKind {
   Function<Setting, String> description = _ -> "";
   Function<Setting, Stream<String>> tsigKeys = _ -> Stream.empty();
   Function<Setting, List<String>> namedZones = _ -> List.of();
+  Function<Setting, String> signingPolicy = _ -> "";
   public AuditText changed = (_, _) -> "";
   public Function<Setting, String> removed = _ -> "";
   private Optional<Declared> declared = Optional.empty();
@@ -107,6 +108,14 @@ public final class SettingKind {
     description = as;
     tsigKeys = keys;
     namedZones = zones;
+    return this;
+  }
+
+  /// @param as names a setting in lists of the users of a DNSSEC policy
+  SettingKind signsWith(Function<Setting, String> as, Function<Setting, String> policy) {
+    hasReferences = true;
+    description = as;
+    signingPolicy = policy;
     return this;
   }
 

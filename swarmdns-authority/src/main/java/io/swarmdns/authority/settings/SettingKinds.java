@@ -74,6 +74,7 @@ public final class SettingKinds {
       case SWARM ->
           new SettingKind(Restore.REVOCABLE, FeatureLevel.FIRST)
               .affects(Effect.EDITS)
+              .signsWith(_ -> "the zone defaults", it -> it.getSwarm().getZoneDefaults().getSigningPolicy())
               .audit(SettingTexts::policy, "")
               .exported(
                   SettingExports::policy,
@@ -329,6 +330,7 @@ public final class SettingKinds {
                   withName("catalog template %s"),
                   it -> Stream.of(it.getCatalogTemplate().getKey()),
                   _ -> List.of())
+              .signsWith(withName("catalog template %s"), it -> it.getCatalogTemplate().getSigningPolicy())
               .audit("template %s of catalogs set", "template %s of catalogs removed")
               .exported(
                   SettingExports::template,
@@ -361,6 +363,12 @@ public final class SettingKinds {
                   called("zone"),
                   _ -> AccessRole.USED_BY_ZONES,
                   AccessWidening.NEVER);
+      case PENDING_SIGNING ->
+          new SettingKind(Restore.NEVER, FeatureLevel.DEFAULT_SIGNING)
+              .named(SettingKinds::isZone)
+              .ownedBy(SettingKey::getName, Lifetime.INDEPENDENT)
+              .audit((_, now) -> SettingTexts.pendingSigning(now), "")
+              .notExported(STATUS);
       case DELETED_ZONE_KEYS ->
           new SettingKind(Restore.NEWEST, FeatureLevel.DNSSEC_SAFETY)
               .ownedBy(SettingKey::getName, Lifetime.RETAINED)

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Finds the settings that refer to TSIG keys and views, as [SettingKinds] declares.
+/// Finds the settings that refer to TSIG keys, views and DNSSEC policies, as [SettingKinds] declares.
 public record SettingReferences(Settings settings) {
-  /// Maps each TSIG key and view to descriptions of its users, such as `grant 3`.
+  /// Maps each TSIG key, view and policy to descriptions of its users, such as `grant 3`.
   public Map<SettingKey, Set<String>> users() {
     var users = new HashMap<SettingKey, Set<String>>();
     for (var setting :
@@ -34,12 +34,17 @@ public record SettingReferences(Settings settings) {
     return users;
   }
 
-  /// Returns the TSIG keys and views that a setting names.
+  /// Returns the TSIG keys and views that a setting names, and its DNSSEC policy for new zones.
   public static Stream<SettingKey> of(Setting setting) {
-    return Stream.concat(
-        tsigKeys(setting),
-        SettingKinds.of(setting.getKey().getKind()).namedZones.apply(setting).stream()
-            .map(zone -> Settings.key(Kind.VIEW, ZoneId.viewOf(zone))));
+    var kind = SettingKinds.of(setting.getKey().getKind());
+    var views =
+        kind.namedZones.apply(setting).stream()
+            .map(zone -> Settings.key(Kind.VIEW, ZoneId.viewOf(zone)));
+    var policy =
+        Stream.of(kind.signingPolicy.apply(setting))
+            .filter(DefaultSigning::namesStoredPolicy)
+            .map(name -> Settings.key(Kind.SIGNING_POLICY, name));
+    return Stream.of(tsigKeys(setting), views, policy).flatMap(keys -> keys);
   }
 
   public List<String> usersOf(SettingKey key) {

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.settings;
 
+import io.swarmdns.proto.ZoneDefaults;
 import io.swarmdns.proto.ApiKey;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Setting;
@@ -201,11 +202,25 @@ final class SettingTexts {
               ? ""
               : "; zones are "
                   + (defaults.getProtect() ? "now" : "no longer")
-                  + " protected by default");
+                  + " protected by default")
+          + defaultSigning(before.getZoneDefaults(), defaults);
     }
     return "new zones go into "
         + (now.getPlacedGroups() == 0 ? "group 0" : Plural.of(now.getPlacedGroups(), "group"))
         + (now.getCopies() == 0 ? "" : ", on " + Plural.of(now.getCopies(), "node") + " each");
+  }
+
+  private static String defaultSigning(ZoneDefaults before, ZoneDefaults now) {
+    if (!now.getSign()) {
+      return before.getSign() ? "; new zones are no longer signed" : "";
+    }
+    var policy = now.getSigningPolicy();
+    return "; new zones are signed" + (policy.isEmpty() ? "" : " with the policy " + policy);
+  }
+
+  static String pendingSigning(Setting setting) {
+    var refusal = setting.getPendingSigning().getRefusal();
+    return refusal.isEmpty() ? "" : zone(setting, "is not signed by default: " + refusal);
   }
 
   static String node(Optional<Setting> before, Setting setting) {

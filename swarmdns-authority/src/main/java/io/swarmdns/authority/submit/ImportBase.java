@@ -40,6 +40,7 @@ public final class ImportBase implements AutoCloseable {
   private final boolean restoresKeys;
   private final boolean isRestore;
   private final boolean isZoneStream;
+  private final boolean declinesSigning;
   private final boolean requestsPrivate;
   private final boolean isBasePlanned;
   private final ForeignRRsets foreign;
@@ -71,6 +72,7 @@ public final class ImportBase implements AutoCloseable {
         Optional.of(header.getPlannedPrivate()).filter(_ -> header.hasPlannedPrivate());
     requestsOverlay = header.getOverlay();
     isZoneStream = header.getZoneStream();
+    declinesSigning = header.hasSign() && !header.getSign();
     isRestore =
         header.hasRestoreKeys()
             ? header.getRestoreKeys()
@@ -91,6 +93,11 @@ public final class ImportBase implements AutoCloseable {
   /// Whether the import restores a deleted zone together with its DNSSEC keys.
   boolean restoresKeys() {
     return restoresKeys;
+  }
+
+  /// Whether the zone defaults may sign the imported zone. A restored zone returns as it was.
+  public boolean allowsDefaultSigning() {
+    return isNew() && !declinesSigning && !isRestore && !isZoneStream;
   }
 
   /// Returns the completion of a zone file, if the file describes or replaces an overlay.

@@ -118,6 +118,7 @@ record ImportRequests(GroupContext group, ZoneImport.Job job, ImportBase base) {
     var zone =
         zoneEdit()
             .setCreate(ZoneText.getDefaultInstance())
+            .setSign(base.allowsDefaultSigning())
             .setPrivate(base.createsPrivate(loaded.version()));
     return new Creation(submission(absent, zone).setRestoresKeys(base.restoresKeys()).build());
   }

@@ -107,7 +107,8 @@ public record ZoneNameRegistry(
         && (group.number() != 0
             || change.all().stream().anyMatch(lifetimes()::hasSettings)
             || change.created().stream().anyMatch(privacy()::isPrivate)
-            || !ZonePrivacy.privateZones(edit).isEmpty());
+            || !ZonePrivacy.privateZones(edit).isEmpty()
+            || !PendingSignings.of(settings, edit, change.created()).isEmpty());
   }
 
   ZonePrivacy privacy() {
@@ -139,7 +140,8 @@ public record ZoneNameRegistry(
 
   /// Reserves the zone names that an edit needs and runs the edit. Afterwards, marks the new zones
   /// as created, and releases the names that are no longer needed. The settings of each name are
-  /// reconciled before and after the edit; see [ZoneLifetimes] and [ZonePrivacy]. Blocks.
+  /// reconciled before and after the edit; see [ZoneLifetimes], [ZonePrivacy] and
+  /// [PendingSignings]. Blocks.
   ///
   /// @param edit identifies the affected zones; their content can be sent separately
   EditOutcome withNames(SubmitRequest edit, Work work) throws InterruptedException {
@@ -154,6 +156,11 @@ public record ZoneNameRegistry(
         return new EditOutcome.Rejected(refused.get());
       }
     }
+    var signings = PendingSignings.of(settings, edit, change.created());
+    var notStored = signings.store();
+    if (notStored.isPresent()) {
+      return new EditOutcome.Rejected(notStored.get());
+    }
     var warnings = warnings(edit);
     Work reserved =
         group.number() == 0 || change.isEmpty() ? work : () -> withReservation(change, work);
@@ -167,6 +174,10 @@ public record ZoneNameRegistry(
         // After a failure, OrphanCleaner or the next creation of the zone repeats this step.
         var _ = lifetimes.reconcile(change.author(), zone);
       }
+      return signings.report(committed);
+    }
+    if (outcome instanceof EditOutcome.Rejected(var reason) && isFinal(reason)) {
+      signings.withdraw();
     }
     return outcome;
   }

@@ -89,6 +89,17 @@ class CatalogPlanTest {
   }
 
   @Test
+  void aTemplateWithOnlyAPolicyDoesNotHideTheServersOfAnotherGroup() {
+    templates.put("signed", CatalogTemplate.newBuilder().setSigningPolicy("strong").build());
+    templates.put("known", CatalogTemplate.newBuilder().addAddresses("192.0.2.9:53").build());
+    for (var groups : List.of(List.of("signed", "known"), List.of("known", "signed"))) {
+      var source = only(plan(new Member(ZONE, "a", groups, Optional.empty())));
+      assertEquals(List.of("192.0.2.9:53"), source.getAddressesList());
+      assertEquals("strong", source.getMember().getSigningPolicy());
+    }
+  }
+
+  @Test
   void theFirstKnownGroupSelectsTheTemplate() {
     templates.put(
         "known", CatalogTemplate.newBuilder().addAddresses("192.0.2.9:53").setGroup(0).build());

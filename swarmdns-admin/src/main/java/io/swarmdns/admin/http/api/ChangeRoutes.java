@@ -51,7 +51,7 @@ public final class ChangeRoutes {
                 ChangeRoutes::undo)
             .withReplyType(ChangeResult.getDescriptor()),
         Route.of(
-                "PUT zones/{zone}/import?dry_run&expected_serial&must_be_new&comment&merge&private&override",
+                "PUT zones/{zone}/import?dry_run&expected_serial&must_be_new&comment&merge&private&sign&override",
                 ZONES,
                 "Creates or replaces a zone from the zone file in the request body;"
                     + " with 'merge', replaces only the RRsets in the file",
@@ -59,7 +59,7 @@ public final class ChangeRoutes {
             .withRequest(Route.Body.untyped("text/plain"))
             .withReplyType(ChangeResult.getDescriptor()),
         Route.of(
-                "POST zones/{zone}/copy?to&private&group&comment&dry_run 201",
+                "POST zones/{zone}/copy?to&private&sign&group&comment&dry_run 201",
                 ZONES,
                 "Creates the zone 'to' with the records of this zone",
                 ChangeRoutes::copy)

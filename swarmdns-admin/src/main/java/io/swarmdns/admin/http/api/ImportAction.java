@@ -136,6 +136,9 @@ record ImportAction(ApiCall call, List<String> overrides) {
             .setComment(call.parameter("comment"))
             .setPrivate(call.flag("private", false))
             .setMustBeNew(call.flag("must_be_new", false));
+    if (!call.flag("sign", true)) {
+      header.setSign(false);
+    }
     if (!call.parameter("expected_serial").isEmpty()) {
       header.setExpectedSerial((int) call.number("expected_serial", 0));
     }

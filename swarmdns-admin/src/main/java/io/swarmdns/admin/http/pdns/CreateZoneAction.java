@@ -71,8 +71,7 @@ record CreateZoneAction(ApiCall call, ZoneId zone, JsonFields fields) {
     if (awaitsTransfer) {
       primaries.followAsNew();
     } else {
-      call.edits()
-          .importZone(header(zone).setPrivate(fields.flag("private", false)), chunks(records));
+      call.edits().importZone(header(), chunks(records));
     }
     var reading = new GetZoneAction(call, zone);
     try {
@@ -81,7 +80,7 @@ record CreateZoneAction(ApiCall call, ZoneId zone, JsonFields fields) {
         primaries.follow();
       }
       properties.initMetadata(primaries);
-      properties.changeSigning(reading.info());
+      new DnssecFields(call.settings(), reading.info()).applyToNewZone(call, fields);
       new CatalogFields(call, zone, fields).startProducing();
     } catch (ApiException | StatusRuntimeException e) {
       ZoneRoutes.remove(call, reading.info());
@@ -100,7 +99,7 @@ record CreateZoneAction(ApiCall call, ZoneId zone, JsonFields fields) {
               .setSummary(PlanSummary.newBuilder().setOrigin(zone.toString()).setZoneIsNew(true))
               .build());
     }
-    var header = header(zone).setPrivate(fields.flag("private", false)).setPlannedView(needsView);
+    var header = header().setPlannedView(needsView);
     return ApiEditSubmitter.plans(call.edits().planImport(header, chunks(records)));
   }
 
@@ -108,8 +107,16 @@ record CreateZoneAction(ApiCall call, ZoneId zone, JsonFields fields) {
   static void createEmpty(ApiCall call, ZoneInfo zone) throws IOException, InterruptedException {
     call.edits()
         .importZone(
-            header(call.zone()).setPrivate(zone.getPrivate()),
+            header(call.zone()).setPrivate(zone.getPrivate()).setSign(false),
             chunks(NewZoneText.placeholderSoa(call) + NewZoneText.PLACEHOLDER_NS));
+  }
+
+  /// Secondary zones and catalogs also start as an import, but the zone defaults do not sign them.
+  private ImportHeader.Builder header() {
+    var header = header(zone).setPrivate(fields.flag("private", false));
+    var kind = ZoneProperties.kind(fields.text("kind"));
+    boolean isPrimary = kind.equals("Native") || kind.equals("Master");
+    return isPrimary && fields.flag("dnssec", true) ? header : header.setSign(false);
   }
 
   private static ImportHeader.Builder header(ZoneId zone) {

@@ -208,6 +208,19 @@ record DnssecFields(Settings settings, ZoneInfo zone) {
     }
   }
 
+  /// Like [#apply], for a zone that the zone defaults may have signed. Without `dnssec: true`, an
+  /// empty `nsec3param` only describes the unsigned zone that the client expects.
+  void applyToNewZone(ApiCall call, JsonFields fields) throws InterruptedException {
+    if (fields.flag("dnssec", false)) {
+      apply(call, fields);
+    } else {
+      checkPresigned(fields);
+    }
+    if (state().filter(SignedZone::getByDefault).isPresent()) {
+      awaitSignatures(call);
+    }
+  }
+
   private void sign(ApiCall call, Chain chain) throws InterruptedException {
     var zoneToSign = this;
     if (!isSigned()

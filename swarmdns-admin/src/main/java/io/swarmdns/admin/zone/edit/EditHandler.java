@@ -254,7 +254,7 @@ public record EditHandler(
       ResponseStream<EditProgress> responses) {
     long index = 0;
     if (outcome instanceof EditOutcome.Committed committed) {
-      sendGuardWarnings(committed, responses);
+      sendZoneWarnings(committed, responses);
       index = awaitAliases(committed, responses);
       responses.send(
           checked.isPresent() ? EditReplies.beforeWarnings(committed) : EditReplies.of(outcome));
@@ -284,11 +284,14 @@ public record EditHandler(
     }
   }
 
-  private static void sendGuardWarnings(
+  private static void sendZoneWarnings(
       EditOutcome.Committed committed, ResponseStream<EditProgress> responses) {
     for (var zone : committed.zones()) {
       if (!zone.getWarning().isEmpty()) {
         sendWarnings(List.of(Diagnostics.ofGuard(zone.getOrigin(), zone.getWarning())), responses);
+      }
+      if (zone.hasSigningNotice()) {
+        sendWarnings(List.of(zone.getSigningNotice()), responses);
       }
     }
   }

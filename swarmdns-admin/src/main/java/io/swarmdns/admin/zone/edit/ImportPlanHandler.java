@@ -1,5 +1,6 @@
 package io.swarmdns.admin.zone.edit;
 
+import io.swarmdns.authority.dnssec.operator.DefaultSigningCheck;
 import io.swarmdns.admin.guard.EffectPreview;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.authority.settings.FeatureLevel;
@@ -97,6 +98,11 @@ public record ImportPlanHandler(EditHandler edits) {
           };
       summary.addAllWarnings(lookups.get());
       judge(base, stored, summary);
+      if (base.allowsDefaultSigning()) {
+        new DefaultSigningCheck(edits.context().clusterSettings(), edits.context().parents())
+            .preview(stored)
+            .ifPresent(summary::addWarnings);
+      }
       if (!base.isNew() && featureLevel() >= FeatureLevel.MANAGED_SCOPES) {
         summary.setDigest(ImportDigest.of(base, loaded.version()));
       }

@@ -1,5 +1,8 @@
 package io.swarmdns.admin.zone.edit;
 
+import java.util.HashMap;
+import io.swarmdns.authority.settings.DefaultSigning;
+import io.swarmdns.authority.dnssec.operator.DefaultSigningCheck;
 import io.swarmdns.admin.guard.EffectPreview;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
@@ -90,6 +93,7 @@ public record PlanHandler(EditHandler edits) {
           planned.get(),
           plans,
           submission.getChangeset());
+      addSigningNotices(submission, planned.get(), plans);
     } finally {
       planned.get().close();
     }
@@ -116,6 +120,26 @@ public record PlanHandler(EditHandler edits) {
       }
       judge.addTo(plan.summary(), PlannedGuards.getDefaultInstance());
       plan.addAliasWarnings();
+    }
+  }
+
+  private void addSigningNotices(SubmitRequest submission, PlannedZones zones, List<ZonePlan> plans) {
+    var cluster = edits.context().clusterSettings();
+    var check = new DefaultSigningCheck(cluster, edits.context().parents());
+    var created = new HashMap<ZoneId, PlanSummary.Builder>();
+    plans.stream()
+        .map(ZonePlan::summary)
+        .filter(PlanSummary.Builder::getZoneIsNew)
+        .forEach(summary -> created.put(ZoneId.parse(summary.getOrigin()), summary));
+    for (var edit : submission.getChangeset().getZonesList()) {
+      var id = Arguments.zone(edit.getOrigin());
+      var summary = created.get(id);
+      if (summary != null && new DefaultSigning(cluster, id).policy(submission, edit).isPresent()) {
+        zones.find(id)
+            .flatMap(zone -> zone.version(PlannedZone.Side.AFTER))
+            .flatMap(check::preview)
+            .ifPresent(summary::addWarnings);
+      }
     }
   }
 

@@ -61,6 +61,7 @@ public final class SigningScheduler implements GroupEvents.Listener {
   private final KeyedJob<ZoneId> keyMaintenance;
   private final Job intake;
   private final OverlayJob overlays;
+  private final DefaultSigningJob newZones;
   private final RrsigRenewals renewals = new RrsigRenewals();
 
   /// Zones that have had a change of keys, policy or leader since their last run began.
@@ -90,6 +91,7 @@ public final class SigningScheduler implements GroupEvents.Listener {
     var digests = new ZonemdJob(context);
     signer.onZonemdDeferred(digests::schedule);
     overlays = new OverlayJob(context, signer, digests::check);
+    newZones = new DefaultSigningJob(context, keys, parents);
     var writer = new SignedZoneWriter(context.settings());
     var bootstrapping =
         new DnssecBootstrapping(
@@ -133,6 +135,7 @@ public final class SigningScheduler implements GroupEvents.Listener {
     context.rootGroup().state().subscribeSettings((_, keys) -> onSettingsChanged(keys));
     context.events().subscribe(this);
     context.events().subscribe(overlays);
+    newZones.start();
   }
 
   @Override
