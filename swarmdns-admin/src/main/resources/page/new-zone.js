@@ -25,6 +25,7 @@ export const privacyField = () =>
  */
 export async function newZone(model, created, view) {
   const { servers, origin } = await suggestion(model);
+  const maySign = !view && (!seesAll() || (await get("zone-defaults")).sign);
   const [reading, addresses] = [h("p.help", { "aria-live": "polite" }), h("div")];
   let requests = 0;
   // Converts the input, and asks for the addresses of the name servers that are inside the new zone.
@@ -54,6 +55,7 @@ export async function newZone(model, created, view) {
     }),
     addresses,
     privacyField(),
+    maySign && choice("DNSSEC", "unsigned", { "": "Follow the zone defaults", true: "Do not sign" }),
   ];
   dialog(view ? `New zone in view ${view}` : "New zone", fields, "Create", async (values) => {
     const { zone, name_servers, inside, warnings } = await read();
@@ -63,7 +65,9 @@ export async function newZone(model, created, view) {
     const addressesOf = (name) => (inside.includes(name) ? items(values[name]) : []);
     const skeleton = { name_servers: name_servers.map((name) => ({ name, addresses: addressesOf(name) })) };
     const zones = [{ origin: inView(zone, view), create: { skeleton }, private: Boolean(values.private) }];
-    warnings.push(...warningsOf(await send("POST", "changesets", { zones })));
+    if (values.unsigned) zones[0].sign = false;
+    const result = await send("POST", "changesets", { zones });
+    warnings.push(...warningsOf({ ...result, warnings: result.warnings?.filter((each) => !each.informational) }));
     created(inView(zone, view));
     if (warnings.length > 0) dialog("Zone created with warnings", news(warnings));
   });

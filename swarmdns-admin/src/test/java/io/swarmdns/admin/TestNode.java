@@ -599,7 +599,7 @@ public final class TestNode implements AutoCloseable {
     updateMetadata(name, metadata -> metadata.setFollowsFiles(follows));
   }
 
-  void updateMetadata(String name, UnaryOperator<NodeMetadata.Builder> change) {
+  public void updateMetadata(String name, UnaryOperator<NodeMetadata.Builder> change) {
     gossip.computeIfPresent(
         name,
         (_, seen) ->

@@ -94,7 +94,8 @@ public final class PlannedSettings {
       header.setPlannedPrivate(declared.getPrivate()).setPrivate(declared.getPrivate());
     }
     // A declared `signed: true` takes effect after the import, with its own policy.
-    if (declared.hasSigned() || (all.getZoneDefaults().hasSign() && !all.getZoneDefaults().getSign())) {
+    if (declared.hasSigned()
+        || (all.getZoneDefaults().hasSign() && !all.getZoneDefaults().getSign())) {
       header.setSign(false);
     }
     if (prunesZones || declared.getIgnoreCount() > 0) {

@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.catalog;
 
-import io.swarmdns.ctl.command.NodeVersions;
 import io.swarmdns.ctl.command.CommandGroup;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.IncludePrivateOption;
+import io.swarmdns.ctl.command.NodeVersions;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.PrivateOption;
@@ -252,7 +252,10 @@ public final class CatalogCommand extends CommandGroup {
             .with("PRIMARY", "from", Template::from)
             .with("KEY", "key", setting -> Cells.orNull(setting.getTemplate().getKey()))
             .with("GROUP", "group", Template::group)
-            .with("DNSSEC POLICY", "signing_policy", setting -> Cells.orNull(setting.getTemplate().getSigningPolicy()));
+            .with(
+                "DNSSEC POLICY",
+                "signing_policy",
+                setting -> Cells.orNull(setting.getTemplate().getSigningPolicy()));
 
     @Parameters(
         index = "0",

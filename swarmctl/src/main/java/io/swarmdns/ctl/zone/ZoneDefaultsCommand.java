@@ -1,7 +1,5 @@
 package io.swarmdns.ctl.zone;
 
-import java.util.stream.Stream;
-import java.util.Objects;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.NamePrompt;
 import io.swarmdns.ctl.command.NodeVersions;
@@ -14,6 +12,8 @@ import io.swarmdns.proto.GetZoneDefaultsRequest;
 import io.swarmdns.proto.ZoneDefaults;
 import io.swarmdns.zone.input.NameInput;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -44,7 +44,10 @@ final class ZoneDefaultsCommand extends SwarmCommand {
           .with("SERIAL FORMAT", "serials", defaults -> serials(defaults).name())
           .with("PROTECT", "protect", ZoneDefaults::getProtect)
           .with("SIGN", "sign", ZoneDefaults::getSign)
-          .with("DNSSEC POLICY", "signing_policy", defaults -> Cells.orNull(defaults.getSigningPolicy()));
+          .with(
+              "DNSSEC POLICY",
+              "signing_policy",
+              defaults -> Cells.orNull(defaults.getSigningPolicy()));
 
   @Option(
       names = "--ns",
@@ -101,7 +104,8 @@ final class ZoneDefaultsCommand extends SwarmCommand {
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = GetZoneDefaultsRequest.getDefaultInstance();
     var now = session.cluster().call(admin -> admin.getZoneDefaults(request));
-    if (nameServers.isEmpty() && Stream.of(contact, serials, protect, sign, policy).allMatch(Objects::isNull)) {
+    if (nameServers.isEmpty()
+        && Stream.of(contact, serials, protect, sign, policy).allMatch(Objects::isNull)) {
       session.show(COLUMNS, now);
       return ExitCode.DONE;
     }

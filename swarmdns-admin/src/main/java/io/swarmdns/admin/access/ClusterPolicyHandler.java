@@ -1,10 +1,10 @@
 package io.swarmdns.admin.access;
 
-import io.swarmdns.authority.settings.DefaultSigning;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
+import io.swarmdns.authority.settings.DefaultSigning;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;

@@ -1,6 +1,5 @@
 package io.swarmdns.admin.declare;
 
-import java.util.Set;
 import io.swarmdns.admin.access.GrantAdvice;
 import io.swarmdns.admin.access.GrantHandler;
 import io.swarmdns.admin.rpc.Arguments;
@@ -25,6 +24,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Adds the declared views and grants to a draft.
@@ -126,7 +126,8 @@ final class AccessDeclarations {
         differences.stream()
             .filter(SettingDifference::isRemoval)
             .map(SettingDifference::key)
-            .filter(key -> Set.of(Kind.TSIG_KEY, Kind.VIEW, Kind.SIGNING_POLICY).contains(key.getKind()))
+            .filter(key ->
+                Set.of(Kind.TSIG_KEY, Kind.VIEW, Kind.SIGNING_POLICY).contains(key.getKind()))
             .collect(Collectors.toSet());
     for (var user : removed.isEmpty() ? List.<Setting>of() : draft.now().all()) {
       SettingReferences.of(user)

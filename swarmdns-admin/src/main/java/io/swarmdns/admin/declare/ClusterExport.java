@@ -1,8 +1,7 @@
 package io.swarmdns.admin.declare;
 
-import io.swarmdns.zone.name.ZoneId;
-import io.swarmdns.authority.settings.DefaultSigning;
 import com.google.protobuf.ByteString;
+import io.swarmdns.authority.settings.DefaultSigning;
 import io.swarmdns.authority.settings.SettingKind;
 import io.swarmdns.authority.settings.SettingKinds;
 import io.swarmdns.authority.settings.Settings;
@@ -16,6 +15,7 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.TargetSpec;
 import io.swarmdns.proto.ZoneInfo;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

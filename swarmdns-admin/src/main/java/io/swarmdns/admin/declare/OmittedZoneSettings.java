@@ -1,7 +1,7 @@
 package io.swarmdns.admin.declare;
 
-import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.DeclaredZone;
+import io.swarmdns.proto.SignedZone;
 import io.swarmdns.zone.name.ZoneId;
 
 /// Reports the settings that a declared zone keeps although the files omit them.

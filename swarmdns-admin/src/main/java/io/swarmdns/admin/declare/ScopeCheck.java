@@ -92,7 +92,8 @@ record ScopeCheck(Draft draft, Set<String> zones, SteeringUsesHandler uses) {
                       zones.stream().filter(zone -> ZoneId.viewOf(zone).equals(key.getName())),
                       setting.getView().getReferencesList().stream()))
               .or(() -> outsideReferrer(key));
-      case SIGNING_POLICY -> outsideZone(zonesSignedWith(key.getName())).or(() -> outsideReferrer(key));
+      case SIGNING_POLICY ->
+          outsideZone(zonesSignedWith(key.getName())).or(() -> outsideReferrer(key));
       case POOL, STEERING_POLICY -> outsideSteeringUser(key);
       default -> Optional.of(WHOLE_CLUSTER);
     };

@@ -130,7 +130,9 @@ final class ZoneDeclaration {
     // The previews of a secondary zone and of a catalog have their own marks.
     if (file.getZoneIsNew() || privateParent.isPresent()) {
       preview(zone(), zone().setPrivate(false))
-          .setNote("the new zone is public" + (all.getsDeclaredDefaultSigning(id) ? ", and is signed by default" : ""))
+          .setNote(
+              "the new zone is public"
+                  + (all.getsDeclaredDefaultSigning(id) ? ", and is signed by default" : ""))
           .setWidensAccess(true);
     }
     if (privateParent.isPresent() && !wanted.hasPrivate()) {

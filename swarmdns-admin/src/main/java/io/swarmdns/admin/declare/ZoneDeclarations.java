@@ -1,7 +1,7 @@
 package io.swarmdns.admin.declare;
 
-import io.swarmdns.authority.settings.DefaultSigning;
 import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.authority.settings.DefaultSigning;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.settings.ZoneReservations;
 import io.swarmdns.authority.submit.ZoneLocator;

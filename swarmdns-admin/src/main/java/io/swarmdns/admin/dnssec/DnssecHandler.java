@@ -1,6 +1,5 @@
 package io.swarmdns.admin.dnssec;
 
-import io.swarmdns.authority.settings.SettingReferences;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
@@ -17,6 +16,7 @@ import io.swarmdns.authority.dnssec.operator.SigningPolicyCheck;
 import io.swarmdns.authority.dnssec.operator.SigningPolicyLimits;
 import io.swarmdns.authority.dnssec.operator.SigningReport;
 import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.SettingReferences;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.proto.Done;

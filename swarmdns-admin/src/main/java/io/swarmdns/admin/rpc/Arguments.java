@@ -1,10 +1,10 @@
 package io.swarmdns.admin.rpc;
 
-import io.swarmdns.authority.settings.DefaultSigning;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.edit.ChangesetParser;
 import io.swarmdns.authority.edit.EditRequest;
+import io.swarmdns.authority.settings.DefaultSigning;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.IgnorePatterns;
 import io.swarmdns.authority.settings.Settings;

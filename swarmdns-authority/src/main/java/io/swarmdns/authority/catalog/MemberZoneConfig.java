@@ -1,6 +1,5 @@
 package io.swarmdns.authority.catalog;
 
-import java.util.stream.Stream;
 import io.swarmdns.authority.catalog.CatalogContent.Member;
 import io.swarmdns.proto.CatalogMember;
 import io.swarmdns.proto.CatalogTemplate;
@@ -9,6 +8,7 @@ import io.swarmdns.zone.name.ZoneId;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 
 /// Derives the [PrimarySource] setting (primary servers and TSIG key) of a catalog's member zones.
 /// A member uses the first template that matches one of the member's `group` values. Without a
@@ -66,11 +66,17 @@ record MemberZoneConfig(
   }
 
   private static boolean hasOnlyPolicy(CatalogTemplate template) {
-    return !template.getSigningPolicy().isEmpty() && template.getAddressesCount() == 0 && !template.hasGroup();
+    return !template.getSigningPolicy().isEmpty()
+        && template.getAddressesCount() == 0
+        && !template.hasGroup();
   }
 
   private String signingPolicy(Member member) {
-    return matching(member).map(CatalogTemplate::getSigningPolicy).filter(name -> !name.isEmpty()).findFirst().orElse("");
+    return matching(member)
+        .map(CatalogTemplate::getSigningPolicy)
+        .filter(name -> !name.isEmpty())
+        .findFirst()
+        .orElse("");
   }
 
   private PrimarySource.Builder primaries(Optional<CatalogTemplate> template) {

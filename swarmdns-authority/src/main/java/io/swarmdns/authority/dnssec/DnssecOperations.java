@@ -1,14 +1,15 @@
 package io.swarmdns.authority.dnssec;
 
-import io.swarmdns.proto.SigningKey.Stage;
 import io.grpc.Status;
 import io.swarmdns.authority.dnssec.keys.HsmZoneKeys;
 import io.swarmdns.authority.dnssec.keys.ZoneKeys;
+import io.swarmdns.authority.settings.DefaultSigning;
 import io.swarmdns.authority.settings.DeletedZoneKeys;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.proto.Nsec3Hashing;
+import io.swarmdns.proto.PendingSigning;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
@@ -56,7 +57,6 @@ public record DnssecOperations(SettingsWriter settings, ZoneKeyGenerator keys) {
       Optional<ImportedKeys> imported)
       throws InterruptedException {
     var key = Settings.key(Kind.SIGNED_ZONE, zone.toString());
-    var ofDefault = cluster().zoneKeys(zone).filter(SignedZone::getByDefault);
     settings.change(
         author,
         now -> {
@@ -64,9 +64,6 @@ public record DnssecOperations(SettingsWriter settings, ZoneKeyGenerator keys) {
           if (known.isPresent()) {
             imported.ifPresent(each -> each.requireSameKeys(known.get()));
             var next = withNsec3(resumed(known.get(), policy), nsec3);
-            if (imported.isEmpty() && replacesKeys(now, known.get(), next)) {
-              next = keys.withInitialKeys(zone, next.toBuilder().clearKeys(), keys.seal());
-            }
             return next.equals(known.get())
                 ? Optional.empty()
                 : Optional.of(changed(now, zone, next));
@@ -75,7 +72,8 @@ public record DnssecOperations(SettingsWriter settings, ZoneKeyGenerator keys) {
           var seal = keys.sealFor(now, change);
           var signed =
               imported.isEmpty()
-                  ? keys.initialKeys(zone, policy, seal)
+                  ? keys.initialKeys(
+                      zone, policy.isEmpty() ? pendingPolicy(now, zone) : policy, seal)
                   : requireSafe(
                       zone,
                       SignedZone.getDefaultInstance(),
@@ -90,38 +88,23 @@ public record DnssecOperations(SettingsWriter settings, ZoneKeyGenerator keys) {
             deleteGeneratedKeys(zone, rejected);
           }
         });
-    var current = cluster().zoneKeys(zone);
-    if (ofDefault.isPresent() && current.isPresent()) {
-      HsmZoneKeys.deleteRetired(zone, ofDefault.get(), current.get(), cluster(), keys.sealer().hsm());
-    }
   }
 
-  /// Whether a chosen policy needs other keys than those that the zone got by default, and no
-  /// resolver can trust the zone's keys yet. They are then replaced without a rollover.
-  private static boolean replacesKeys(Settings now, SignedZone before, SignedZone after) {
-    var old = now.signingPolicy(before);
-    var chosen = now.signingPolicy(after);
-    boolean needsOtherKeys =
-        SigningPolicyValues.algorithm(old) != SigningPolicyValues.algorithm(chosen)
-            || old.getTwoKeys() != chosen.getTwoKeys()
-            || old.getDevice() != chosen.getDevice();
-    return before.getByDefault() && needsOtherKeys && !mayHaveDs(before);
-  }
-
-  /// Whether the parent zone may have DS records for the zone. Returns false only for keys that the
-  /// cluster manages alone, and for which it has neither seen nor requested a DS record.
-  public static boolean mayHaveDs(SignedZone zone) {
-    return zone.getManual()
-        || zone.hasOffline()
-        || zone.getForeignKeysCount() > 0
-        || zone.getParentKeysCount() + zone.getParentDsCount() > 0
-        || zone.getKeysList().stream()
-            .anyMatch(key -> key.hasEntry() && key.getEntry().getStage() != Stage.COMING);
+  /// A command that overtakes the default signing of a new zone must have the same result as one
+  /// that follows it.
+  private static String pendingPolicy(Settings now, ZoneId zone) {
+    return now.get(Kind.PENDING_SIGNING, zone)
+        .map(Setting::getPendingSigning)
+        .filter(pending -> pending.getRefusal().isEmpty())
+        .map(PendingSigning::getPolicy)
+        .filter(policy -> DefaultSigning.missingPolicy(now, policy).isEmpty())
+        .orElse("");
   }
 
   /// Replaces a `PENDING_SIGNING` setting with new keys. Has no effect if that setting has changed.
   /// The keys of a concurrent command take precedence.
-  public void signByDefault(String author, ZoneId zone, Setting pending) throws InterruptedException {
+  public void signByDefault(String author, ZoneId zone, Setting pending)
+      throws InterruptedException {
     var key = Settings.key(Kind.SIGNED_ZONE, zone.toString());
     settings.change(
         author,
@@ -132,7 +115,9 @@ public record DnssecOperations(SettingsWriter settings, ZoneKeyGenerator keys) {
           var change = SettingsChange.newBuilder().addExpected(pending).addRemove(pending.getKey());
           if (now.zoneKeys(zone).isEmpty()) {
             var signed =
-                SignedZone.newBuilder().setPolicy(pending.getPendingSigning().getPolicy()).setByDefault(true);
+                SignedZone.newBuilder()
+                    .setPolicy(pending.getPendingSigning().getPolicy())
+                    .setByDefault(true);
             var withKeys = keys.withInitialKeys(zone, signed, keys.sealFor(now, change));
             change.addAbsent(key).addSet(Setting.newBuilder().setKey(key).setSignedZone(withKeys));
           }
@@ -241,9 +226,12 @@ public record DnssecOperations(SettingsWriter settings, ZoneKeyGenerator keys) {
         author,
         now ->
             now.get(Kind.PENDING_SIGNING, zone)
-                .map(pending -> SettingsChange.newBuilder().addExpected(pending).addRemove(pending.getKey())));
+                .map(pending ->
+                    SettingsChange.newBuilder().addExpected(pending).addRemove(pending.getKey())));
     return force(
-        author, zone, before -> KeyRollover.startUnsigning(before.toBuilder().clearByDefault().build(), atOnce));
+        author,
+        zone,
+        before -> KeyRollover.startUnsigning(before.toBuilder().clearByDefault().build(), atOnce));
   }
 
   /// Records the operator's confirmation that the parent zone has exactly the required DS records.

@@ -74,7 +74,9 @@ public final class SettingKinds {
       case SWARM ->
           new SettingKind(Restore.REVOCABLE, FeatureLevel.FIRST)
               .affects(Effect.EDITS)
-              .signsWith(_ -> "the zone defaults", it -> it.getSwarm().getZoneDefaults().getSigningPolicy())
+              .signsWith(
+                  _ -> "the zone defaults",
+                  it -> it.getSwarm().getZoneDefaults().getSigningPolicy())
               .audit(SettingTexts::policy, "")
               .exported(
                   SettingExports::policy,
@@ -330,7 +332,8 @@ public final class SettingKinds {
                   withName("catalog template %s"),
                   it -> Stream.of(it.getCatalogTemplate().getKey()),
                   _ -> List.of())
-              .signsWith(withName("catalog template %s"), it -> it.getCatalogTemplate().getSigningPolicy())
+              .signsWith(
+                  withName("catalog template %s"), it -> it.getCatalogTemplate().getSigningPolicy())
               .audit("template %s of catalogs set", "template %s of catalogs removed")
               .exported(
                   SettingExports::template,

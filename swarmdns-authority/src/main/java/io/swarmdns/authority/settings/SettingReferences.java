@@ -14,7 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Finds the settings that refer to TSIG keys, views and DNSSEC policies, as [SettingKinds] declares.
+/// Finds the settings that refer to TSIG keys, views and DNSSEC policies, as [SettingKinds]
+/// declares.
 public record SettingReferences(Settings settings) {
   /// Maps each TSIG key, view and policy to descriptions of its users, such as `grant 3`.
   public Map<SettingKey, Set<String>> users() {

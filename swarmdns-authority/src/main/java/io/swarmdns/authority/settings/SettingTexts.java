@@ -1,11 +1,11 @@
 package io.swarmdns.authority.settings;
 
-import io.swarmdns.proto.ZoneDefaults;
 import io.swarmdns.proto.ApiKey;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;
+import io.swarmdns.proto.ZoneDefaults;
 import io.swarmdns.system.Plural;
 import io.swarmdns.zone.sign.KeyData;
 import java.time.Instant;

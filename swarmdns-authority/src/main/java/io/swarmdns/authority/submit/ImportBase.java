@@ -72,7 +72,8 @@ public final class ImportBase implements AutoCloseable {
         Optional.of(header.getPlannedPrivate()).filter(_ -> header.hasPlannedPrivate());
     requestsOverlay = header.getOverlay();
     isZoneStream = header.getZoneStream();
-    declinesSigning = header.hasSign() && !header.getSign();
+    // A restore under another name sets `restore_keys` to false.
+    declinesSigning = (header.hasSign() && !header.getSign()) || header.hasRestoreKeys();
     isRestore =
         header.hasRestoreKeys()
             ? header.getRestoreKeys()

@@ -154,8 +154,8 @@ record PendingSignings(SettingsWriter settings, SubmitRequest edit, Map<ZoneId, 
     var notices = new DefaultSigning(now, zone);
     var refusal = own(now, zone).map(setting -> setting.getPendingSigning().getRefusal());
     if (refusal.isPresent()) {
-      return refusal.map(text ->
-          text.isEmpty() ? notices.pendingNotice() : notices.refusalWarning(text));
+      return refusal.map(
+          text -> text.isEmpty() ? notices.pendingNotice() : notices.refusalWarning(text));
     }
     return now.signedZone(zone)
         .filter(SignedZone::getByDefault)

@@ -1,8 +1,8 @@
 package io.swarmdns.admin.zone.edit;
 
-import io.swarmdns.authority.dnssec.operator.DefaultSigningCheck;
 import io.swarmdns.admin.guard.EffectPreview;
 import io.swarmdns.admin.rpc.Actor;
+import io.swarmdns.authority.dnssec.operator.DefaultSigningCheck;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.PlannedZone;
 import io.swarmdns.authority.state.PlannedZones;

@@ -1,13 +1,12 @@
 package io.swarmdns.admin.zone.edit;
 
-import java.util.HashMap;
-import io.swarmdns.authority.settings.DefaultSigning;
-import io.swarmdns.authority.dnssec.operator.DefaultSigningCheck;
 import io.swarmdns.admin.guard.EffectPreview;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.ZoneNotFound;
 import io.swarmdns.admin.zone.edit.EditPlan.ZonePlan;
+import io.swarmdns.authority.dnssec.operator.DefaultSigningCheck;
+import io.swarmdns.authority.settings.DefaultSigning;
 import io.swarmdns.authority.state.PlannedZone;
 import io.swarmdns.authority.state.PlannedZones;
 import io.swarmdns.authority.submit.GroupContext;
@@ -27,6 +26,7 @@ import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.Proposal;
 import io.swarmdns.zone.store.ZoneResult;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -123,7 +123,8 @@ public record PlanHandler(EditHandler edits) {
     }
   }
 
-  private void addSigningNotices(SubmitRequest submission, PlannedZones zones, List<ZonePlan> plans) {
+  private void addSigningNotices(
+      SubmitRequest submission, PlannedZones zones, List<ZonePlan> plans) {
     var cluster = edits.context().clusterSettings();
     var check = new DefaultSigningCheck(cluster, edits.context().parents());
     var created = new HashMap<ZoneId, PlanSummary.Builder>();
@@ -135,7 +136,8 @@ public record PlanHandler(EditHandler edits) {
       var id = Arguments.zone(edit.getOrigin());
       var summary = created.get(id);
       if (summary != null && new DefaultSigning(cluster, id).policy(submission, edit).isPresent()) {
-        zones.find(id)
+        zones
+            .find(id)
             .flatMap(zone -> zone.version(PlannedZone.Side.AFTER))
             .flatMap(check::preview)
             .ifPresent(summary::addWarnings);

@@ -9,7 +9,6 @@ import io.swarmdns.authority.jobs.GroupEvents;
 import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.jobs.JobScheduler.KeyedJob;
-import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey;

@@ -1,25 +1,25 @@
 package io.swarmdns.authority.dnssec.operator;
 
-import io.swarmdns.authority.dnssec.DnssecOperations;
 import io.swarmdns.authority.dnssec.KnownDs;
 import io.swarmdns.authority.dnssec.ParentZones;
 import io.swarmdns.authority.settings.DefaultSigning;
 import io.swarmdns.authority.settings.DeletedZoneKeys;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.SignedZone;
+import io.swarmdns.proto.SigningKey.Stage;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.system.ShellCommand;
+import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NodeRRsets;
-import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.Optional;
 
 /// Decides whether a new zone that [DefaultSigning] covers can be signed with new keys. Blocks
 /// while the parent zone is queried.
 public record DefaultSigningCheck(Settings cluster, ParentZones parents) {
-  /// Whether the zone has signatures or keys from another signer. Its author may want to import
-  /// the private keys, so the zone is left unchanged.
+  /// Whether the zone has signatures or keys from another signer. Its author may want to import the
+  /// private keys, so the zone is left unchanged.
   public static boolean hasOwnDnssec(ZoneVersion zone) {
     var apex = new NodeRRsets(zone.origin());
     apex.read(zone.apex());
@@ -38,12 +38,23 @@ public record DefaultSigningCheck(Settings cluster, ParentZones parents) {
   private Optional<String> retainedKeys(ZoneId zone) {
     return new DeletedZoneKeys(cluster, zone)
         .retained()
-        .filter(keys -> DnssecOperations.mayHaveDs(keys.getSignedZone()))
+        .filter(keys -> mayHaveDs(keys.getSignedZone()))
         .map(_ ->
             "the parent zone may have DS records for the keys of a deleted zone of this name;"
                 + " run swarmctl zone sign "
                 + ShellCommand.word(zone)
                 + ", with or without --reuse-keys");
+  }
+
+  /// Returns false only for keys that the cluster managed alone, and for which it has neither seen
+  /// nor requested a DS record.
+  private static boolean mayHaveDs(SignedZone zone) {
+    return zone.getManual()
+        || zone.hasOffline()
+        || zone.getForeignKeysCount() > 0
+        || zone.getParentKeysCount() + zone.getParentDsCount() > 0
+        || zone.getKeysList().stream()
+            .anyMatch(key -> key.hasEntry() && key.getEntry().getStage() != Stage.COMING);
   }
 
   /// As for `zone sign`, a server that does not answer is no obstacle: an unknown DS record breaks

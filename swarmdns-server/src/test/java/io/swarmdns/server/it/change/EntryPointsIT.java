@@ -194,6 +194,32 @@ class EntryPointsIT {
   }
 
   @Test
+  void bothApisSignNewZonesByDefaultUnlessTheRequestDeclines() throws Exception {
+    var skeleton =
+        "POST changesets {'zones':[{'origin':'%s','sign':%s,'create':{'skeleton':{'name_servers':[{'name':'ns.example.net.'}]}}}]}";
+    var powerDns = "POST zones {'name':'%s','kind':'%s','nameservers':['ns.example.net.']%s}";
+    api.expect(200, "PUT zone-defaults {'sign':true}");
+    try {
+      Operator.assertHas(
+          api.expect(200, skeleton.formatted("edit.signed.", true)), "signed-by-default");
+      api.expect(200, skeleton.formatted("edit.plain.", false));
+      api.expect(201, "POST zones/edit.plain./copy?to=copy.signed.");
+      api.expect(201, "POST zones/edit.signed./copy?to=copy.plain.&sign=false");
+      api.expect(201, powerDns.formatted("pdns.signed.", "Native", ",'nsec3param':''"));
+      api.expect(201, powerDns.formatted("pdns.plain.", "Native", ",'dnssec':false"));
+      api.expect(201, powerDns.formatted("producer.plain.", "Producer", ""));
+    } finally {
+      api.expect(200, "PUT zone-defaults {'sign':false}");
+    }
+    for (var name : List.of("edit", "copy", "pdns")) {
+      cli.await("zone export " + name + ".signed", "RRSIG");
+    }
+    for (var name : List.of("edit", "copy", "pdns", "producer")) {
+      Operator.assertHas(api.expect(200, "GET zones/" + name + ".plain."), "'dnssec': false");
+    }
+  }
+
+  @Test
   void theDefaultContactMayBeAnEmailAddress() throws Exception {
     api.expect(200, "PUT zone-defaults {'contact':'dns@example.net'}");
     Operator.assertHas(api.expect(200, "GET zone-defaults"), "'dns.example.net.'");
