@@ -16,6 +16,7 @@ import io.swarmdns.authority.dnssec.operator.SigningPolicyCheck;
 import io.swarmdns.authority.dnssec.operator.SigningPolicyLimits;
 import io.swarmdns.authority.dnssec.operator.SigningReport;
 import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.SettingReferences;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.proto.Done;
@@ -295,7 +296,13 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
       }
       change.addSet(Setting.newBuilder().setKey(key).setSigningPolicy(wanted));
     } else {
-      change.addRemove(key);
+      var users = new SettingReferences(now).usersOf(key);
+      if (!users.isEmpty()) {
+        throw Arguments.failedPrecondition(
+            "cannot delete the DNSSEC policy %s, because new zones get it from %s; choose another policy there first"
+                .formatted(name, String.join(", ", users)));
+      }
+      change.addRemove(key).setRemovesOnlyUnused(true);
     }
     return change;
   }

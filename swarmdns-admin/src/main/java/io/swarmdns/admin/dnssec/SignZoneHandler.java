@@ -10,9 +10,7 @@ import io.swarmdns.authority.dnssec.KnownDs;
 import io.swarmdns.authority.dnssec.hsm.HsmException;
 import io.swarmdns.authority.dnssec.operator.ManualKeyChange;
 import io.swarmdns.authority.settings.FeatureLevel;
-import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.KeyChange;
-import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.ZoneSigning;
@@ -40,7 +38,7 @@ public record SignZoneHandler(AdminContext context, DnssecHandler signing) {
       requireConsistent(request);
     }
     awaitZone(zone);
-    requirePolicy(request.getPolicy());
+    Arguments.requireSigningPolicy(context.clusterSettings(), request.getPolicy());
     requireSignable(zone);
     try {
       if (request.getAutomatic()) {
@@ -232,15 +230,6 @@ public record SignZoneHandler(AdminContext context, DnssecHandler signing) {
     var zone = signing.lease(id);
     zone.ifPresent(Lease::close);
     return zone.isPresent();
-  }
-
-  private void requirePolicy(String name) {
-    if (!name.isEmpty()
-        && !name.equals(Settings.DEFAULT_POLICY)
-        && context.clusterSettings().get(Kind.SIGNING_POLICY, name).isEmpty()) {
-      throw Arguments.failedPrecondition(
-          "DNSSEC policy " + name + " not found; see swarmctl dnssec policy");
-    }
   }
 
   private void requireSignable(ZoneId zone) {

@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.edit.ChangesetParser;
 import io.swarmdns.authority.edit.EditRequest;
+import io.swarmdns.authority.settings.DefaultSigning;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.IgnorePatterns;
 import io.swarmdns.authority.settings.Settings;
@@ -69,6 +70,14 @@ public final class Arguments {
                     + printable(name)
                     + " not found; see "
                     + ShellCommand.of("swarmctl").withAll(List.of(command.split(" ", -1)))));
+  }
+
+  /// Fails with FAILED_PRECONDITION unless the DNSSEC policy exists. An empty name is the default.
+  public static void requireSigningPolicy(Settings now, String name) {
+    var missing = DefaultSigning.missingPolicy(now, name);
+    if (missing.isPresent()) {
+      throw failedPrecondition(missing.get());
+    }
   }
 
   /// Returns the setting of an enrolled node, or fails with NOT_FOUND.

@@ -31,6 +31,7 @@ final class DeclaredSettings {
       PrimarySource asked given member overridden
       FollowedCatalog removals_allowed
       ManagedDelegation child child_deleted obstacle
+      SignedZone by_default
       """;
 
   /// The fields that describe the nodes of one cluster.

@@ -3,11 +3,13 @@ package io.swarmdns.authority.dnssec;
 import io.grpc.Status;
 import io.swarmdns.authority.dnssec.keys.HsmZoneKeys;
 import io.swarmdns.authority.dnssec.keys.ZoneKeys;
+import io.swarmdns.authority.settings.DefaultSigning;
 import io.swarmdns.authority.settings.DeletedZoneKeys;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.proto.Nsec3Hashing;
+import io.swarmdns.proto.PendingSigning;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
@@ -70,7 +72,8 @@ public record DnssecOperations(SettingsWriter settings, ZoneKeyGenerator keys) {
           var seal = keys.sealFor(now, change);
           var signed =
               imported.isEmpty()
-                  ? keys.initialKeys(zone, policy, seal)
+                  ? keys.initialKeys(
+                      zone, policy.isEmpty() ? pendingPolicy(now, zone) : policy, seal)
                   : requireSafe(
                       zone,
                       SignedZone.getDefaultInstance(),
@@ -85,6 +88,42 @@ public record DnssecOperations(SettingsWriter settings, ZoneKeyGenerator keys) {
             deleteGeneratedKeys(zone, rejected);
           }
         });
+  }
+
+  /// A command that overtakes the default signing of a new zone must have the same result as one
+  /// that follows it.
+  private static String pendingPolicy(Settings now, ZoneId zone) {
+    return now.get(Kind.PENDING_SIGNING, zone)
+        .map(Setting::getPendingSigning)
+        .filter(pending -> pending.getRefusal().isEmpty())
+        .map(PendingSigning::getPolicy)
+        .filter(policy -> DefaultSigning.missingPolicy(now, policy).isEmpty())
+        .orElse("");
+  }
+
+  /// Replaces a `PENDING_SIGNING` setting with new keys. Has no effect if that setting has changed.
+  /// The keys of a concurrent command take precedence.
+  public void signByDefault(String author, ZoneId zone, Setting pending)
+      throws InterruptedException {
+    var key = Settings.key(Kind.SIGNED_ZONE, zone.toString());
+    settings.change(
+        author,
+        now -> {
+          if (!pending.equals(now.byKey().get(pending.getKey()))) {
+            return Optional.empty();
+          }
+          var change = SettingsChange.newBuilder().addExpected(pending).addRemove(pending.getKey());
+          if (now.zoneKeys(zone).isEmpty()) {
+            var signed =
+                SignedZone.newBuilder()
+                    .setPolicy(pending.getPendingSigning().getPolicy())
+                    .setByDefault(true);
+            var withKeys = keys.withInitialKeys(zone, signed, keys.sealFor(now, change));
+            change.addAbsent(key).addSet(Setting.newBuilder().setKey(key).setSignedZone(withKeys));
+          }
+          return Optional.of(change);
+        },
+        rejected -> deleteGeneratedKeys(zone, rejected));
   }
 
   /// Enables signing for a zone with the keys of a deleted zone of the same name. Has no effect if
@@ -113,7 +152,7 @@ public record DnssecOperations(SettingsWriter settings, ZoneKeyGenerator keys) {
     var next = KeyRollover.resumeSigning(before, keys.clock().millis());
     return policy.isEmpty()
         ? next
-        : next.toBuilder().setPolicy(policy).clearOwnPolicy().clearNsec3().build();
+        : next.toBuilder().setPolicy(policy).clearOwnPolicy().clearNsec3().clearByDefault().build();
   }
 
   /// Deletes the HSM keys that were generated for a rejected settings change. The next attempt
@@ -179,11 +218,20 @@ public record DnssecOperations(SettingsWriter settings, ZoneKeyGenerator keys) {
     return true;
   }
 
-  /// Starts unsigning a zone.
+  /// Starts unsigning a zone. A new zone that still awaits its default signing stays unsigned.
   ///
   /// @param atOnce whether to remove the signatures even if the parent zone still has a DS record
   public boolean unsign(String author, ZoneId zone, boolean atOnce) throws InterruptedException {
-    return force(author, zone, before -> KeyRollover.startUnsigning(before, atOnce));
+    settings.change(
+        author,
+        now ->
+            now.get(Kind.PENDING_SIGNING, zone)
+                .map(pending ->
+                    SettingsChange.newBuilder().addExpected(pending).addRemove(pending.getKey())));
+    return force(
+        author,
+        zone,
+        before -> KeyRollover.startUnsigning(before.toBuilder().clearByDefault().build(), atOnce));
   }
 
   /// Records the operator's confirmation that the parent zone has exactly the required DS records.
