@@ -11,6 +11,7 @@ import "./traffic-journeys.js";
 import "./guard-journeys.js";
 import "./timed-journeys.js";
 import "./settings-journeys.js";
+import "./pending-journeys.js";
 import "./site-journeys.js";
 import "./overview-journeys.js";
 

@@ -19,6 +19,7 @@
  * @property {string[]} ptr_withheld
  * @property {string} ptr_network
  * @property {{ text: string }[]} warnings
+ * @property {{ code: string, title: string }[]} pending the steps that wait for a person
  */
 
 /**
@@ -36,8 +37,10 @@
  *   troubles: unknown[] }} NodeMetadata
  * @typedef {{ metadata: NodeMetadata, liveness: string, role: string, vote: string, applied_index: string,
  *   digest_differs: boolean, draining: boolean, never_heard: boolean, last_heard_millis_ago: string }} NodeStatus
+ * @typedef {{ code: string, title: string, zone_count: number, first_zones: string[] }} PendingEntry
  * @typedef {{ asked_node: string, time_millis: string, committed_index: string, queries: string, zones: string,
- *   records: string, nodes: NodeStatus[], trails: Trail[], problems: Problem[] }} Status
+ *   records: string, nodes: NodeStatus[], trails: Trail[], problems: Problem[],
+ *   pending?: { steps: PendingEntry[] } }} Status
  */
 
 /**

@@ -6,17 +6,19 @@ import { followStatus, nodesOf, routesOf, totalRate } from "./cluster-state.js";
 import { repeat } from "./controls.js";
 import { dot, h, heading, update, zoneName } from "./dom.js";
 import { backupSummary, changeSummary, trafficSummary } from "./overview-parts.js";
+import { pendingList, pendingOf } from "./pending-steps.js";
 import { isFailure, messageOf, problemId } from "./problems.js";
 import { ClusterMap } from "./swarm-map.js";
 import { count, zoneSentence } from "./words.js";
 import { trouble, troubledZones } from "./zones.js";
 
-/** @import { Problem, Status, Zone } from "./api-types.js" */
+/** @import { PendingEntry, Problem, Status, Zone } from "./api-types.js" */
 /** @import { Context } from "./controls.js" */
 
 /** @typedef {{ shape: string, subject: unknown, text: string, href: string }} Item */
 
 const PROBLEMS_LISTED_MAX = 4;
+const OWN_PENDING_MAX = 1_000;
 const REFRESH_MILLIS = 15_000;
 const SLOW_REFRESH_MILLIS = 300_000;
 
@@ -126,17 +128,47 @@ class Problems {
   }
 }
 
+/** The card of the pending steps, which is hidden while there are none. */
+class Pending {
+  #list = h("div");
+  card = card("Pending steps", "zones?only=pending", this.#list);
+
+  constructor() {
+    this.show([]);
+  }
+
+  /**
+   * @param {PendingEntry[]} entries
+   * @param {string} [qualifier]
+   */
+  show(entries, qualifier) {
+    this.card.toggleAttribute("hidden", entries.length === 0);
+    update(this.#list, pendingList(entries, qualifier));
+  }
+
+  async checkOwnZones() {
+    try {
+      const { zones, more } = await get(`overview${query({ only: "pending", limit: OWN_PENDING_MAX })}`);
+      this.show(pendingOf(zones), more ? "at least " : "");
+    } catch (error) {
+      this.card.removeAttribute("hidden");
+      update(this.#list, h("p.help", `The pending steps are unknown: ${/** @type {Error} */ (error).message}`));
+    }
+  }
+}
+
 /** @param {Context} context */
 export async function overview({ signal }) {
   /** @type {Status | false} */
   const first = seesAll() && (await get("swarm"));
   const problems = new Problems();
+  const pending = new Pending();
   const facts = h("div.facts");
   const [changes, traffic, backups] = [h("div.loading"), h("div.loading"), h("div.loading")];
   const map = new ClusterMap();
   const body = h(
     "div.overview",
-    h("div", card("Problems", false, problems.list), card("Changes", seesAll() && "audit", changes)),
+    h("div", card("Problems", false, problems.list), pending.card, card("Changes", seesAll() && "audit", changes)),
     h(
       "div",
       first && card("Gossip and pheromone routing", "swarm", map.element),
@@ -149,11 +181,15 @@ export async function overview({ signal }) {
   );
   problems.title.setAttribute("aria-live", "polite");
   problems.draw();
-  problems.checkZones(first);
+  const checkZones = () => {
+    problems.checkZones(first);
+    if (!first) pending.checkOwnZones();
+  };
+  checkZones();
   events.addEventListener("availability", () => problems.draw(), { signal });
   repeat(signal, REFRESH_MILLIS, changes, changeSummary);
   repeat(signal, REFRESH_MILLIS, traffic, trafficSummary);
-  const recheck = setInterval(() => document.hidden || problems.checkZones(first), SLOW_REFRESH_MILLIS);
+  const recheck = setInterval(() => document.hidden || checkZones(), SLOW_REFRESH_MILLIS);
   signal.addEventListener("abort", () => clearInterval(recheck));
   if (first) {
     const showBackups = backupSummary(signal, backups);
@@ -161,6 +197,7 @@ export async function overview({ signal }) {
       const nodes = nodesOf(status);
       const rate = totalRate(nodes);
       problems.showCluster(status.problems);
+      pending.show(status.pending?.steps ?? []);
       showBackups(status.problems);
       map.show(nodes, routesOf(nodes));
       body.classList.toggle("outdated", Boolean(obstacle.isUnknown));

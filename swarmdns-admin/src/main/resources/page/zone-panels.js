@@ -145,6 +145,12 @@ export async function signing(zone, reload) {
   return panel("DNSSEC", signingSteps(zone, status, reload));
 }
 
+/** Returns the place of a zone's DS records. The status omits a parent zone that the user may not see. */
+export function dsPlace({ parent, ds_maintained }) {
+  if (parent) return `in the zone ${bare(parent)}`;
+  return ds_maintained ? "in the parent zone" : "at your registrar";
+}
+
 /** @param status undefined if the cluster does not sign the zone */
 export function signingSteps(zone, status, reload) {
   const path = zonePath(zone.origin);
@@ -168,13 +174,18 @@ export function signingSteps(zone, status, reload) {
     pollSigning(path, status, reload);
     return reply;
   };
-  const waitsForParent = status.ending || status.keys.some(({ entry }) => entry === "WANTED");
+  const isManual = !status.ds_maintained;
+  const waitsForParent = isManual && (status.ending || status.keys.some(({ entry }) => entry === "WANTED"));
+  const recipient = isManual && !status.parent ? "for your registrar" : dsPlace(status);
   return [
     h("p", status.next ? `${sentence(status.next)}.` : "Signed. No rollover step is pending."),
     status.next_millis > 0 && h("p", due(status.next_millis)),
-    status.delegation.length > 0 && [h("p.soft", "DS records for your registrar:"), status.delegation.map(dsFields)],
+    status.next_wait && h("p.soft", `This step waits for ${status.next_wait.text}.`),
+    status.pending.filter(({ text }) => text !== status.next).map(({ text }) => h("p", `Also pending: ${text}.`)),
+    status.delegation.length > 0 && [h("p.soft", `DS records ${recipient}:`), status.delegation.map(dsFields)],
     coming.length > 0 &&
-      !status.ending && [h("p.hint", "Do not add these DS records at your registrar yet:"), coming.map(dsFields)],
+      isManual &&
+      !status.ending && [h("p.hint", `Do not add these DS records ${dsPlace(status)} yet:`), coming.map(dsFields)],
     news(status.warnings),
     waitsForParent &&
       ask(

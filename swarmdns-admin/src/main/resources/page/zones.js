@@ -22,6 +22,7 @@ const ORDERS = { Zone: "name", Records: "-records", "Last change": "-changed" };
 const FILTERS = {
   "": "All",
   troubled: "With problems",
+  pending: "With pending steps",
   changed: "Changed in 24 h",
   unsigned: "Unsigned",
   secondary: "Secondary",
@@ -142,7 +143,8 @@ function listed(page, { sort, offset }, go) {
     page.zones.map(row),
   );
   for (const [i, element] of [...list.tBodies[0].rows].entries()) {
-    const text = trouble(page.zones[i]);
+    const steps = page.zones[i].pending.map(({ title }) => title).join("; ");
+    const text = [trouble(page.zones[i]), steps && `Pending: ${steps}.`].filter(Boolean).join(" ");
     if (text) element.after(h("tr.remark", h("td.help", { colspan: 6 }, text)));
   }
   for (const cell of list.tHead.rows[0].cells) sortButton(cell, sort, go);

@@ -120,6 +120,36 @@ class CommandOutputTest {
   }
 
   @Test
+  void fiftyThousandPendingZonesMakeOneLineOfTheStatus() {
+    var before = cli.run("status").out();
+    var status = status().toBuilder();
+    status
+        .getPendingBuilder()
+        .addStepsBuilder()
+        .setCode("add-ds")
+        .setTitle("add a DS record")
+        .setZoneCount(50_000)
+        .addAllFirstZones(List.of("a.", "b.", "c."));
+    cluster.status = status.build();
+
+    var run = cli.run("status");
+
+    assertEquals(
+        before
+            + "pending: add a DS record, for a., b., c. and 49,997 more zones; see swarmctl zone list --pending\n",
+        run.out());
+    assertEquals(0, run.code());
+    assertTrue(cli.run("status", "-o", "json").out().contains("\"zone_count\":50000"));
+  }
+
+  @Test
+  void anOlderNodeDoesNotAppearToHaveNoPendingSteps() {
+    var run = cli.run("zone", "list", "--pending");
+    assertEquals(1, run.code());
+    assertTrue(run.err().contains("node ns1 runs an earlier version"), run.err());
+  }
+
+  @Test
   void statusDoesNotPromiseChangesThatTheLeaderCannotCommit() {
     cluster.status = status().toBuilder().addStalledGroups(2).build();
     assertTrue(cli.run("status").out().contains("placement groups that are stalled: 2;"));
@@ -205,7 +235,7 @@ class CommandOutputTest {
         {"origin":"example.org.","serial":7,"records":2,"signed":false,\
         "group":0,"changed":"2026-09-21T14:13:20Z","changed_by":"alice","follows_node":null,\
         "primaries":null,"confirmed":null,"failure":null,"view":null,"private":null,"overlay":null,\
-        "protected":null}
+        "protected":null,"pending":null}
         ]}
         """,
         cli.run("zone", "list", "org", "-o", "json").out());

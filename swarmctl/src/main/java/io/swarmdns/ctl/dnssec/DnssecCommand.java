@@ -61,7 +61,8 @@ public final class DnssecCommand extends CommandGroup {
           "Shows the DNSSEC status and the next key event of one zone, or of all signed zones.",
       footer = {
         "",
-        "VALID UNTIL is the time at which the zone would fail validation if its"
+        "WAITS FOR names the TTL that determines when the next step is due."
+            + " VALID UNTIL is the time at which the zone would fail validation if its"
             + " signatures were no longer renewed. During a key rollover, SERVED KEYS shows"
             + " the DNSKEY and CDS records that each node and secondary server"
             + " serves, and LAGGING SERVERS lists the servers that delay the rollover.",
@@ -89,7 +90,6 @@ public final class DnssecCommand extends CommandGroup {
               DnssecStatusView.ZONES, "zones", "no zones are signed; see swarmctl zone sign");
       zones.forEach(listing::add);
       listing.end();
-      zones.forEach(each -> DnssecStatusView.warnOfOfflineKskExpiry(session, each));
       long warned = zones.stream().filter(each -> each.getWarningsCount() > 0).count();
       if (warned > 0) {
         var first = zones.stream().flatMap(each -> each.getWarningsList().stream()).findFirst();
@@ -113,7 +113,8 @@ public final class DnssecCommand extends CommandGroup {
             + " (check with dig +short DS example.org), confirm that with --published."
             + " A KSK or CSK rollover removes the old key only after this"
             + " confirmation. If the signing policy lists the parent zone's name"
-            + " servers, the cluster queries them and no confirmation is needed.",
+            + " servers, the cluster queries them and no confirmation is needed."
+            + " For a zone with --delegate, the cluster changes the DS records by itself.",
         "",
         "Examples:",
         "  swarmctl dnssec ds example.org",
@@ -141,7 +142,15 @@ public final class DnssecCommand extends CommandGroup {
         .getDelegationList()
         .forEach(data -> session.print(ZoneOrigins.origin(zone.id()) + " IN DS " + data));
     signing.getWarningsList().forEach(session::warn);
-    if (signing.getEnding()) {
+    if (signing.getDsMaintained()) {
+      if (signing.getDelegationCount() == 0) {
+        session.warn(
+            "the cluster maintains the DS records in the parent zone; "
+                + nextStep(signing)
+                + "see swarmctl dnssec status "
+                + ShellCommand.word(zone.id()));
+      }
+    } else if (signing.getEnding()) {
       session.warn(
           "DNSSEC is being disabled for this zone; remove all"
               + " of its DS records from the parent zone");
@@ -156,12 +165,12 @@ public final class DnssecCommand extends CommandGroup {
   }
 
   private static String nextStep(ZoneSigning signing) {
-    return signing.getNextMillis() == 0
-        ? ""
-        : "at %s, %s; "
-            .formatted(
-                Instant.ofEpochMilli(signing.getNextMillis()).truncatedTo(ChronoUnit.SECONDS),
-                signing.getNext());
+    if (signing.getNextMillis() == 0) {
+      return "";
+    }
+    var time = Instant.ofEpochMilli(signing.getNextMillis()).truncatedTo(ChronoUnit.SECONDS);
+    var wait = signing.hasNextWait() ? ", after " + signing.getNextWait().getText() : "";
+    return "at %s%s, %s; ".formatted(time, wait, signing.getNext());
   }
 
   @Command(

@@ -4,12 +4,10 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.proto.KeysAtServer;
+import io.swarmdns.proto.PendingStep;
 import io.swarmdns.proto.SigningKey.Stage;
 import io.swarmdns.proto.ZoneKeyInfo;
 import io.swarmdns.proto.ZoneSigning;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +20,13 @@ public final class DnssecStatusView {
           .with("NEXT STEP", "next", zone -> Cells.orNull(zone.getNext()))
           .with("DUE", "next_at", zone -> Cells.time(zone.getNextMillis()))
           .with("POLICY", "policy", zone -> Cells.orNull(zone.getPolicy()))
+          .with("WAITS FOR", "next_wait", zone -> Cells.orNull(zone.getNextWait().getText()))
+          .withJson(
+              "pending", zone -> zone.getPendingList().stream().map(PendingStep::getCode).toList())
+          .withText("ALSO PENDING", DnssecStatusView::otherPendingSteps)
+          .withDetail("PARENT ZONE", "parent", zone -> Cells.orNull(zone.getParent()))
+          .withDetail(
+              "DS MAINTAINED", "ds_maintained", zone -> zone.getDsMaintained() ? true : null)
           .withDetail("MANUAL KEYS", "manual_keys", zone -> zone.getManual() ? true : null)
           .withDetail("VALID UNTIL", "valid_until", zone -> Cells.time(zone.getValidMillis()))
           .withDetail(
@@ -72,11 +77,16 @@ public final class DnssecStatusView {
           .withDetail("DNSKEY", "dnskey", ZoneKeyInfo::getDnskey)
           .withDetail("DS", "ds", ZoneKeyInfo::getDs);
 
-  /// The warning about an offline KSK begins this long before the end of the period for which the
-  /// KSK has provided signatures.
-  private static final Duration EXPIRY_WARNING_PERIOD = Duration.ofDays(30);
-
   private DnssecStatusView() {}
+
+  /// A timed step of one key can precede the step of another key that waits for a person.
+  private static @Nullable String otherPendingSteps(ZoneSigning zone) {
+    return Cells.orNull(
+        zone.getPendingList().stream()
+            .map(PendingStep::getText)
+            .filter(text -> !text.equals(zone.getNext()))
+            .collect(Collectors.joining("; ")));
+  }
 
   private static @Nullable List<String> servers(ZoneSigning zone) {
     return zone.getServersCount() == 0
@@ -114,23 +124,6 @@ public final class DnssecStatusView {
   /// Prints the DNSSEC status of a zone, including the DS records for its parent, and any warnings.
   public static void show(CommandSession session, ZoneSigning zone) {
     session.show(ZONES, zone);
-    warnOfOfflineKskExpiry(session, zone);
     zone.getWarningsList().forEach(session::warn);
-  }
-
-  /// Warns if the signatures from the zone's offline KSK run out soon, so that the operator must
-  /// have a new key signing request signed.
-  static void warnOfOfflineKskExpiry(CommandSession session, ZoneSigning zone) {
-    var until = Instant.ofEpochMilli(zone.getOfflineUntilMillis());
-    if (zone.getOfflineUntilMillis() > 0
-        && Instant.now().plus(EXPIRY_WARNING_PERIOD).isAfter(until)) {
-      session.warn(
-          "the offline KSK of "
-              + zone.getOrigin()
-              + " has provided signatures only until "
-              + until.truncatedTo(ChronoUnit.SECONDS)
-              + ", and the zone fails validation a few days after that; create"
-              + " and sign a new request (swarmctl dnssec request)");
-    }
   }
 }

@@ -10,9 +10,11 @@ import io.swarmdns.ctl.output.Terminal;
 import io.swarmdns.proto.ClusterProblem;
 import io.swarmdns.proto.JobInfo;
 import io.swarmdns.proto.NodeStatus;
+import io.swarmdns.proto.PendingSummary;
 import io.swarmdns.proto.StatusWarning;
 import io.swarmdns.proto.SwarmStatus;
 import io.swarmdns.system.Plural;
+import io.swarmdns.system.ShellCommand;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -65,6 +67,13 @@ final class ClusterStatusView {
           .with("MESSAGE", "message", ClusterProblem::getMessage)
           .with("REMEDY", "remedy", ClusterProblem::getRemedy)
           .with("MANUAL", "manual", problem -> Cells.orNull(problem.getManual()));
+
+  private static final Columns<PendingSummary.Entry> PENDING =
+      Columns.<PendingSummary.Entry>none()
+          .with("CODE", "code", PendingSummary.Entry::getCode)
+          .with("TITLE", "title", PendingSummary.Entry::getTitle)
+          .with("ZONES", "zone_count", PendingSummary.Entry::getZoneCount)
+          .with("FIRST ZONES", "first_zones", step -> List.copyOf(step.getFirstZonesList()));
 
   private static final int SILENT_MAX = 5;
 
@@ -184,7 +193,7 @@ final class ClusterStatusView {
   }
 
   /// Prints the status as text: the summary, the failure tolerance, the cluster's details, the node
-  /// table and the warnings.
+  /// table, the warnings and the pending steps.
   static void write(Terminal terminal, SwarmStatus status) {
     var colours = new Colours(terminal);
     var verdict = summary(status);
@@ -202,6 +211,22 @@ final class ClusterStatusView {
     for (String warning : status.getWarningsList()) {
       terminal.out().println(colours.warning("warning: " + Printable.of(warning)));
     }
+    for (var step : status.getPending().getStepsList()) {
+      terminal.out().println(Printable.of(pendingLine(step)));
+    }
+  }
+
+  private static String pendingLine(PendingSummary.Entry step) {
+    var zones = String.join(", ", step.getFirstZonesList());
+    int more = step.getZoneCount() - step.getFirstZonesCount();
+    return "pending: %s, for %s%s; see %s"
+        .formatted(
+            step.getTitle(),
+            zones,
+            more > 0 ? " and " + Plural.of(more, "more zone") : "",
+            step.getZoneCount() == 1
+                ? ShellCommand.of("swarmctl dnssec status", zones)
+                : "swarmctl zone list --pending");
   }
 
   /// Writes the status as one JSON object.
@@ -218,6 +243,11 @@ final class ClusterStatusView {
       json.field("problems", null);
     } else {
       PROBLEMS.array(json, "problems", status.getProblemsList());
+    }
+    if (status.hasPending()) {
+      PENDING.array(json, "pending", status.getPending().getStepsList());
+    } else {
+      json.field("pending", null);
     }
     JOBS.array(json, "jobs", status.getJobsList());
     json.field("warnings", List.copyOf(status.getWarningsList()));

@@ -19,6 +19,8 @@ import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.EndSigningRequest;
 import io.swarmdns.proto.FollowRequest;
 import io.swarmdns.proto.ListZonesRequest;
+import io.swarmdns.proto.PendingStep;
+import io.swarmdns.proto.StatusRequest;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZoneProtection;
 import io.swarmdns.proto.ZoneRequest;
@@ -109,7 +111,8 @@ public final class ZoneCommand extends CommandGroup {
         "Remove the DS records at your registrar. Then confirm the removal with"
             + " swarmctl dnssec ds ZONE --published, unless the signing policy"
             + " lists the parent zone's name servers. The signatures are removed"
-            + " after the DS records have expired from resolver caches.",
+            + " after the DS records have expired from resolver caches. For a zone"
+            + " with --delegate, the cluster removes the DS records by itself.",
         "",
         "Example:",
         "  swarmctl zone unsign example.org"
@@ -234,6 +237,7 @@ public final class ZoneCommand extends CommandGroup {
         "Examples:",
         "  swarmctl zone list",
         "  swarmctl zone list --deleted",
+        "  swarmctl zone list --pending",
         "  swarmctl zone list --view office",
         "  swarmctl zone list customer -o json | jq -r '.zones[].origin'"
       })
@@ -254,6 +258,13 @@ public final class ZoneCommand extends CommandGroup {
     private boolean deleted;
 
     @Option(
+        names = "--pending",
+        description =
+            "List only zones with a step that waits for a person, such as a DS record for the"
+                + " registrar. swarmctl dnssec status ZONE shows the details.")
+    private boolean pending;
+
+    @Option(
         names = "--page-size",
         paramLabel = "N",
         defaultValue = "" + PAGE_SIZE,
@@ -262,6 +273,25 @@ public final class ZoneCommand extends CommandGroup {
     private int pageSize;
 
     @Mixin private ViewOption view = new ViewOption();
+
+    @Override
+    protected void checkArguments() {
+      if (deleted && pending) {
+        throw CommandFailure.usage(
+            "--deleted and --pending cannot be used together: a deleted zone has no pending steps");
+      }
+    }
+
+    /// An older node reports no pending steps, which must not be taken for an empty list.
+    private static void requirePendingSteps(CommandSession session) throws InterruptedException {
+      var status =
+          session.cluster().call(admin -> admin.getStatus(StatusRequest.getDefaultInstance()));
+      if (!status.hasPending()) {
+        throw CommandFailure.failed(
+            "cannot list pending steps: node %s runs an earlier version; use swarmctl dnssec status"
+                .formatted(status.getAskedNode()));
+      }
+    }
 
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException {
@@ -273,8 +303,18 @@ public final class ZoneCommand extends CommandGroup {
         session.list(DeletedZoneLookup.COLUMNS, "deleted_zones", "no deleted zones", zones);
         return ExitCode.DONE;
       }
-      var listing = session.listing(ZoneColumns.COLUMNS, "zones", "no zones");
-      var request = ListZonesRequest.newBuilder().setPageSize(pageSize).setContains(contains);
+      if (pending) {
+        requirePendingSteps(session);
+      }
+      var listing =
+          pending
+              ? session.listing(ZoneColumns.PENDING, "zones", "no zone has a pending step")
+              : session.listing(ZoneColumns.COLUMNS, "zones", "no zones");
+      var request =
+          ListZonesRequest.newBuilder()
+              .setPageSize(pageSize)
+              .setContains(contains)
+              .setPending(pending);
       if (view.isGiven()) {
         request.setView(view.name());
       }
@@ -282,8 +322,11 @@ public final class ZoneCommand extends CommandGroup {
           session.cluster(),
           request,
           page -> {
-            // An older node ignores the view in the request.
-            page.stream().filter(zone -> view.lists(zone.getOrigin())).forEach(listing::add);
+            // An older node ignores the filters in the request.
+            page.stream()
+                .filter(zone -> view.lists(zone.getOrigin()))
+                .filter(zone -> !pending || zone.getPendingCount() > 0)
+                .forEach(listing::add);
             // Stop if the output was closed, for example by a pipe into head.
             return !session.terminal().out().checkError();
           });
@@ -376,7 +419,16 @@ public final class ZoneCommand extends CommandGroup {
             .withDetail("PRIVATE", "private", zone -> zone.getPrivate() ? true : null)
             .withDetail("OVERLAY", "overlay", zone -> zone.getOverlay() ? true : null)
             .withDetail(
-                "PROTECTED", "protected", zone -> protection(zone).getProtect() ? true : null);
+                "PROTECTED", "protected", zone -> protection(zone).getProtect() ? true : null)
+            .withDetail(
+                "PENDING",
+                "pending",
+                zone -> ifAny(zone.getPendingList().stream().map(PendingStep::getCode).toList()));
+
+    static final Columns<ZoneInfo> PENDING =
+        COLUMNS.withTableOnly(
+            "PENDING STEP",
+            zone -> zone.getPendingList().stream().map(PendingStep::getTitle).toList());
 
     /// The columns of the detail view. Zone lists omit the values that require a scan of the zone.
     static final Columns<ZoneInfo> DETAILS =
@@ -418,7 +470,8 @@ public final class ZoneCommand extends CommandGroup {
       return Stream.of(
               zone.getPrivate() ? "private" : "",
               zone.getOverlay() ? "overlay" : "",
-              protection(zone).getProtect() ? "protected" : "")
+              protection(zone).getProtect() ? "protected" : "",
+              zone.getPendingCount() > 0 ? "pending" : "")
           .filter(flag -> !flag.isEmpty())
           .collect(Collectors.joining(","));
     }

@@ -24,7 +24,8 @@ import picocli.CommandLine.Option;
     footer = {
       "",
       "After signing, swarmctl dnssec status shows when to add the DS record to the"
-          + " parent zone, and swarmctl dnssec ds prints that record for your registrar.",
+          + " parent zone, and swarmctl dnssec ds prints that record for your registrar."
+          + " For a zone with --delegate, the cluster adds the record by itself.",
       "",
       "Examples:",
       "  swarmctl zone sign example.org",

@@ -6,6 +6,7 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.Diagnostics;
 import io.swarmdns.admin.rpc.ZoneNotFound;
+import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.admin.zone.edit.ViewWarnings;
 import io.swarmdns.authority.dnssec.DnskeyCheck;
 import io.swarmdns.authority.dnssec.DnssecOperations;
@@ -14,7 +15,6 @@ import io.swarmdns.authority.dnssec.KnownDs;
 import io.swarmdns.authority.dnssec.hsm.HsmException;
 import io.swarmdns.authority.dnssec.operator.SigningPolicyCheck;
 import io.swarmdns.authority.dnssec.operator.SigningPolicyLimits;
-import io.swarmdns.authority.dnssec.operator.SigningReport;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.GroupContext;
@@ -216,10 +216,9 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
 
   ZoneSigning show(ZoneId id) {
     try (var zone = lease(id).orElse(null)) {
-      return new SigningReport(context.clusterSettings())
-              .of(id, Optional.ofNullable(zone).map(Lease::get))
+      return new SigningStatusReader(context)
+              .read(id, Optional.ofNullable(zone).map(Lease::get))
               .map(hsm::withHsmStatus)
-              .map(context.parents()::withLocalParent)
               .orElseThrow(() -> notSignedFailure(id))
               .toBuilder()
               .addAllWarnings(context.parents().missingDelegations(id).limit(WARNINGS_MAX).toList())
@@ -249,19 +248,18 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
             + ShellCommand.word(zone));
   }
 
-  /// Returns the status of all zones that the cluster signs, omitting details that would require
-  /// reading the zones.
+  /// Returns the status of all zones that the cluster signs, without the validity of their
+  /// signatures.
   public ListSigningReply list() {
     var reply = ListSigningReply.newBuilder();
-    var report = new SigningReport(context.clusterSettings());
+    var reader = new SigningStatusReader(context);
+    var isVisible = ZoneVisibility.ofCaller(context);
     for (var setting : context.clusterSettings().all(Kind.SIGNED_ZONE)) {
       var zone = ZoneId.parse(setting.getKey().getName());
-      report
-          .of(zone, Optional.empty())
-          .map(context.parents()::withLocalParent)
-          .filter(_ -> context.locator().groupOf(zone).isPresent()) // Omit deleted zones.
-          .map(hsm::withHsmStatus)
-          .ifPresent(reply::addZones);
+      boolean isDeleted = context.locator().groupOf(zone).isEmpty();
+      if (!isDeleted && isVisible.test(zone)) {
+        reader.read(zone, Optional.empty()).map(hsm::withHsmStatus).ifPresent(reply::addZones);
+      }
     }
     return reply.build();
   }

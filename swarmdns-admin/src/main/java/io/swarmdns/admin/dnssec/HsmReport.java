@@ -49,6 +49,7 @@ public record HsmReport(AdminContext context) {
                     "the zone cannot be signed, because no primary node can use its keys: "
                         + reason)
                 .setNextMillis(0)
+                .clearNextWait()
                 .build())
         .orElse(signing);
   }

@@ -4,16 +4,20 @@ import io.grpc.Status;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.admin.rpc.IssuerStore;
+import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
+import io.swarmdns.authority.dnssec.operator.PendingSteps;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemList;
 import io.swarmdns.peer.channel.ResponseStream;
 import io.swarmdns.proto.SwarmStatus;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,7 +60,16 @@ public final class StatusHandler {
   }
 
   public SwarmStatus get() {
-    return report.build();
+    return withPending(report.build(), ZoneVisibility.ofCaller(context)::isInScope);
+  }
+
+  /// Adds the pending steps of the selected zones. Even a count must not reveal hidden zones.
+  private SwarmStatus withPending(SwarmStatus status, Predicate<ZoneId> isSelected) {
+    var locator = context.locator();
+    var pending =
+        new PendingSteps(context.clusterSettings(), context.clock().instant())
+            .summary(isSelected.and(zone -> locator.groupOf(zone).isPresent()));
+    return status.toBuilder().setPending(pending).build();
   }
 
   /// Returns the problems of the status, the most severe first.
@@ -67,7 +80,7 @@ public final class StatusHandler {
   private synchronized SwarmStatus cachedStatus() {
     var now = last;
     if (now == null || System.nanoTime() - lastNanos > CACHE_NANOS) {
-      now = report.build();
+      now = withPending(report.build(), _ -> true);
       last = now;
       lastNanos = System.nanoTime();
     }
@@ -76,6 +89,7 @@ public final class StatusHandler {
 
   /// Streams status updates until the client cancels the call.
   public void watch(ResponseStream<SwarmStatus> responses) {
+    var visibility = ZoneVisibility.ofCaller(context);
     if (!permits.tryAcquire()) {
       responses.fail(
           Status.RESOURCE_EXHAUSTED.withDescription(
@@ -84,7 +98,7 @@ public final class StatusHandler {
                   + " status streams; connect to another node"));
       return;
     }
-    var watch = new Subscription(responses);
+    var watch = new Subscription(responses, visibility);
     ScheduledFuture<?> ticking =
         context
             .timer()
@@ -98,11 +112,13 @@ public final class StatusHandler {
   /// The status stream of one client.
   private final class Subscription {
     private final ResponseStream<SwarmStatus> responses;
+    private final ZoneVisibility visibility;
     private SwarmStatus lastSent = SwarmStatus.getDefaultInstance();
     private int unchangedTicks;
 
-    Subscription(ResponseStream<SwarmStatus> responses) {
+    Subscription(ResponseStream<SwarmStatus> responses, ZoneVisibility visibility) {
       this.responses = responses;
+      this.visibility = visibility;
     }
 
     void pollAsync() {
@@ -118,7 +134,10 @@ public final class StatusHandler {
         return;
       }
       try {
-        var now = cachedStatus();
+        var now =
+            visibility.scope().all()
+                ? cachedStatus()
+                : withPending(cachedStatus(), visibility::isInScope);
         var comparable = withoutAges(now);
         if (!comparable.equals(lastSent) || ++unchangedTicks >= TICKS_UNCHANGED_MAX) {
           lastSent = comparable;

@@ -42,6 +42,12 @@ public record ZoneVisibility(
     return scope.sees(zone, this::isPrivate);
   }
 
+  /// Returns whether the zone is in the caller's scope, and not merely visible because it is
+  /// public.
+  public boolean isInScope(ZoneId zone) {
+    return scope.allows(zone, this::isPrivate);
+  }
+
   private boolean isPrivate(ZoneId zone) {
     return isPrivate(locator.settings().get(), zone) || isMarkedPrivate.test(zone);
   }

@@ -6,6 +6,7 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.ZoneNotFound;
 import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.authority.acl.ZoneSelection;
+import io.swarmdns.authority.dnssec.operator.PendingSteps;
 import io.swarmdns.authority.settings.DelegationSettings;
 import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.authority.submit.GroupContext;
@@ -48,10 +49,12 @@ public record ZoneInfoHandler(AdminContext context, GroupContext group, ZoneInde
     var visibility = ZoneVisibility.ofCaller(context);
     var roots = request.getWithinList().stream().map(Arguments::zone).collect(Collectors.toSet());
     var within = new ZoneSelection(roots, true);
+    var steps = new PendingSteps(context.clusterSettings(), context.clock().instant());
     return zone ->
         (contains.isEmpty() || zone.toString().contains(contains))
             && (!request.hasView() || zone.view().equals(request.getView()))
             && (roots.isEmpty() || within.coversPublic(zone))
+            && (!request.getPending() || (visibility.isInScope(zone) && !steps.of(zone).isEmpty()))
             && visibility.test(zone);
   }
 

@@ -9,6 +9,7 @@ import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
 import io.swarmdns.admin.rpc.HistoryAccess;
 import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.admin.zone.edit.ViewWarnings;
+import io.swarmdns.authority.dnssec.operator.PendingSteps;
 import io.swarmdns.authority.guard.GuardWarnings;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemMessages;
@@ -50,9 +51,18 @@ public record ZoneListHandler(AdminContext context, GroupHandlerRegistry groupHa
     var info =
         ZoneInfoHandler.pending(context, zone)
             .orElseGet(() -> groupHandlers.current().zones().get(zone));
-    return request.getWarnings()
-        ? info.toBuilder().addAllWarnings(warnings(zone, refusedNotifies.apply(zone))).build()
-        : info;
+    var reply = info.toBuilder();
+    addPendingSteps(reply);
+    if (request.getWarnings()) {
+      reply.addAllWarnings(warnings(zone, refusedNotifies.apply(zone)));
+    }
+    return reply.build();
+  }
+
+  private void addPendingSteps(ZoneInfo.Builder zone) {
+    new PendingSteps(context.clusterSettings(), context.clock().instant())
+        .of(ZoneId.parse(zone.getOrigin()))
+        .forEach(kind -> zone.addPending(kind.toStep()));
   }
 
   private List<StatusWarning> warnings(ZoneId zone, List<Problem> ofNotifies) {
@@ -78,7 +88,9 @@ public record ZoneListHandler(AdminContext context, GroupHandlerRegistry groupHa
     var ofGroup = request.toBuilder().setPageSize(part).build();
     var parts = new ArrayList<>(queryAllGroups(group -> queryGroup(group, ofGroup)));
     parts.add(pending);
-    return merge(parts, size);
+    var page = merge(parts, size).toBuilder();
+    page.getZonesBuilderList().forEach(this::addPendingSteps);
+    return page.build();
   }
 
   /// Queries group 0 on this thread, and the other groups concurrently.

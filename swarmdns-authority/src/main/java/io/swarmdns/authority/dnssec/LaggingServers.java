@@ -6,11 +6,13 @@ import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.problem.Remedy;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.proto.ParentLag;
 import io.swarmdns.proto.Role;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Identifies the nodes and secondary servers that can delay the key rollovers of a zone.
 public record LaggingServers(Settings cluster, ZoneId zone) {
@@ -39,7 +41,33 @@ public record LaggingServers(Settings cluster, ZoneId zone) {
 
   /// Returns the servers that lagged at the last check, except those that have been removed since.
   public List<String> recorded(SignedZone setting) {
-    return setting.getLaggingServersList().stream()
+    return existing(setting.getLaggingServersList());
+  }
+
+  /// Like [#recorded], and adds the parent zone's servers that still lack a DS change after the
+  /// propagation delay.
+  public List<String> delaying(SignedZone setting, long nowMillis) {
+    var own = recorded(setting);
+    if (!setting.hasParentLag()) {
+      return own;
+    }
+    var lag = setting.getParentLag();
+    long delayMillis =
+        1_000L * SigningPolicyValues.propagationSeconds(cluster.signingPolicy(setting));
+    return nowMillis < lag.getSinceMillis() + delayMillis
+        ? own
+        : Stream.concat(own.stream(), ofParent(cluster, lag).stream()).distinct().toList();
+  }
+
+  /// Returns the servers that lack the parent zone's DS records, except those that have been
+  /// removed since the last check.
+  public static List<String> ofParent(Settings cluster, ParentLag lag) {
+    return new LaggingServers(cluster, ZoneId.parse(lag.getParent()))
+        .existing(lag.getServersList());
+  }
+
+  private List<String> existing(List<String> servers) {
+    return servers.stream()
         .filter(server -> holders().contains(server) || isSecondary(server))
         .toList();
   }
@@ -54,7 +82,7 @@ public record LaggingServers(Settings cluster, ZoneId zone) {
     boolean isNode = cluster.nodes().containsKey(server);
     var more = zones.size() > 1 ? " (and of " + (zones.size() - 1) + " more)" : "";
     var message =
-        "the key rollover of %s%s is waiting for %s %s, which was unreachable or out of date at the last check and may still serve old keys"
+        "the key rollover of %s%s is waiting for %s %s, which was unreachable or out of date at the last check and may still serve old keys or DS records"
             .formatted(zones.getFirst(), more, isNode ? "node" : "secondary server", server);
     var removal =
         ShellCommand.of(isNode ? "swarmctl node remove" : "swarmctl secondary remove", server);

@@ -12,7 +12,6 @@ import io.swarmdns.authority.settings.ViewSettings;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.ParentSide;
 import io.swarmdns.proto.ParentSide.LaggingServer;
-import io.swarmdns.proto.ZoneSigning;
 import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
@@ -127,24 +126,6 @@ public record ParentZones(ParentSides sides, Predicate<ZoneId> isPrivate) {
   /// Like [#ds], but only from a parent that this node holds. Does not block.
   public DsLookup heldDs(ZoneId zone) {
     return lookUp(zone, localParent(zone), List.of());
-  }
-
-  /// Names the parent zone instead of the registrar in the next step, if this node holds a parent
-  /// that delegates the zone.
-  public ZoneSigning withLocalParent(ZoneSigning status) {
-    if (!status.getNext().contains(RolloverStep.AT_REGISTRAR)) {
-      return status;
-    }
-    return localParent(ZoneId.parse(status.getOrigin()))
-        .filter(LocalParent::delegates)
-        .map(parent ->
-            status
-                .getNext()
-                .replace(
-                    RolloverStep.AT_REGISTRAR,
-                    " in the zone " + parent.zone() + " of this cluster"))
-        .map(next -> status.toBuilder().setNext(next).build())
-        .orElse(status);
   }
 
   /// Returns the parent that the zone's clients see. Only a private zone can have a private parent.

@@ -6,6 +6,7 @@ import io.swarmdns.proto.SigningKey.Duty;
 import io.swarmdns.proto.SigningKey.Stage;
 import io.swarmdns.proto.SigningPolicy;
 import java.util.List;
+import java.util.Optional;
 
 /// Computes the times of rollover steps. A key state ends when the records from before that state
 /// have expired from all resolver caches (RFC 7583).
@@ -19,46 +20,75 @@ public record RolloverTiming(SignedZone zone, SigningPolicy policy, int zoneTtlS
   /// The TTL assumed for the parent's DS records if the real TTL is unknown.
   static final int PARENT_TTL_SECONDS = 86_400;
 
+  /// The end of a wait, and the TTL that determines it.
+  private record End(long millis, int ttlSeconds) {}
+
+  private int propagationSeconds() {
+    return Math.max(SigningPolicyValues.propagationSeconds(policy), zone.getPropagationSeconds());
+  }
+
   /// Returns the time at which replaced records have expired from all caches.
   ///
   /// @param since the time of the replacement; 0 for an expedited rollover, which does not wait
-  private long cacheExpiry(long since, int ttlSeconds, CachedTtl known) {
+  private End cacheExpiry(long since, int ttlSeconds, CachedTtl known) {
     if (since == 0) {
-      return 0;
+      return new End(0, 0);
     }
-    int delay =
-        Math.max(SigningPolicyValues.propagationSeconds(policy), zone.getPropagationSeconds());
-    long propagated = since + MILLIS * delay;
+    long propagated = since + MILLIS * propagationSeconds();
+    long ofCurrent = propagated + MILLIS * ttlSeconds;
     long longest = propagated + MILLIS * known.getSeconds();
-    return Math.max(
-        propagated + MILLIS * ttlSeconds,
-        known.getUntilMillis() > 0 ? Math.min(longest, known.getUntilMillis()) : longest);
+    long ofKnown = known.getUntilMillis() > 0 ? Math.min(longest, known.getUntilMillis()) : longest;
+    return ofKnown > ofCurrent
+        ? new End(ofKnown, known.getSeconds())
+        : new End(ofCurrent, ttlSeconds);
+  }
+
+  CacheExpiry dnskeyWait(long since) {
+    var end = cacheExpiry(since, SigningPolicyValues.keyTtlSeconds(policy), zone.getKeyTtl());
+    return new CacheExpiry(end.millis(), 0, end.ttlSeconds(), 0, propagationSeconds());
   }
 
   /// Returns the time at which a DNSKEY RRset that was replaced at `since` has expired from caches.
   public long dnskeyExpiry(long since) {
-    return cacheExpiry(since, SigningPolicyValues.keyTtlSeconds(policy), zone.getKeyTtl());
+    return dnskeyWait(since).millis();
+  }
+
+  CacheExpiry zoneWait(long since) {
+    var end = cacheExpiry(since, zoneTtlSeconds, zone.getZoneTtl());
+    return new CacheExpiry(end.millis(), end.ttlSeconds(), 0, 0, propagationSeconds());
   }
 
   /// Returns the time at which any record that was replaced at `since` has expired from caches.
   public long zoneExpiry(long since) {
-    return cacheExpiry(since, zoneTtlSeconds, zone.getZoneTtl());
+    return zoneWait(since).millis();
   }
 
   private int parentTtlSeconds() {
     return zone.getParentTtlSeconds() == 0 ? PARENT_TTL_SECONDS : zone.getParentTtlSeconds();
   }
 
+  private CacheExpiry dsWait() {
+    var end =
+        cacheExpiry(zone.getParentMillis(), parentTtlSeconds(), CachedTtl.getDefaultInstance());
+    return new CacheExpiry(end.millis(), 0, 0, end.ttlSeconds(), propagationSeconds());
+  }
+
   /// Returns the time at which the parent's previous DS RRset has expired from caches.
   public long dsExpiry() {
-    return cacheExpiry(zone.getParentMillis(), parentTtlSeconds(), CachedTtl.getDefaultInstance());
+    return dsWait().millis();
+  }
+
+  CacheExpiry trustWait() {
+    var keys = dnskeyWait(zone.getParentMillis() + MILLIS * parentTtlSeconds());
+    return new CacheExpiry(
+        keys.millis(), 0, keys.dnskeyTtlSeconds(), parentTtlSeconds(), propagationSeconds());
   }
 
   /// Returns the time after which no resolver expects the zone to be signed, once the parent zone
   /// has removed the DS records. The wait includes the DNSKEY TTL, because a resolver trusts
   /// validated keys while they are cached.
   public long trustExpiry() {
-    return dnskeyExpiry(zone.getParentMillis() + MILLIS * parentTtlSeconds());
+    return trustWait().millis();
   }
 
   /// Returns the earliest time at which the DS record of a new KSK should be submitted to the
@@ -68,19 +98,21 @@ public record RolloverTiming(SignedZone zone, SigningPolicy policy, int zoneTtlS
   ///
   /// @param coming the state of the new key's KSK role
   long dsSubmitTime(Duty coming) {
+    return dsSubmitWait(coming).map(CacheExpiry::millis).orElse(NEVER);
+  }
+
+  Optional<CacheExpiry> dsSubmitWait(Duty coming) {
     long since = coming.getSinceMillis();
     if (since == 0) {
-      return 0;
+      return Optional.of(CacheExpiry.PASSED);
     }
     if (!zone.getManual() && hasKskIn(Stage.WANTED, Stage.REPLACED)) {
-      return NEVER;
+      return Optional.empty();
     }
     // A zone's first KSK must also wait until unsigned answers have expired from caches.
-    long published =
-        hasKskIn(Stage.ACTIVE)
-            ? dnskeyExpiry(since)
-            : Math.max(dnskeyExpiry(since), zoneExpiry(since));
-    return Math.max(published, dsExpiry());
+    var published =
+        hasKskIn(Stage.ACTIVE) ? dnskeyWait(since) : dnskeyWait(since).orLater(zoneWait(since));
+    return Optional.of(published.orLater(dsWait()));
   }
 
   /// Returns the time at which an old KSK can be removed. By then, caches hold neither the old
@@ -88,7 +120,11 @@ public record RolloverTiming(SignedZone zone, SigningPolicy policy, int zoneTtlS
   ///
   /// @param replaced the state of the old key's KSK role
   long kskRemovalTime(Duty replaced) {
-    return Math.max(dsExpiry(), dnskeyExpiry(replaced.getSinceMillis()));
+    return kskRemovalWait(replaced).millis();
+  }
+
+  CacheExpiry kskRemovalWait(Duty replaced) {
+    return dsWait().orLater(dnskeyWait(replaced.getSinceMillis()));
   }
 
   private boolean hasKskIn(Stage... stages) {

@@ -331,10 +331,8 @@ class KeyRolloverTest {
     assertTrue(nextStep().text().contains("add the DS record for key " + next), nextStep().text());
     publishDs();
     int former = ZoneKeys.tag(zone.getKeys(0));
-    assertEquals(
-        new RolloverStep(
-            "key " + former + " will be removed", nowMillis + 1_000L * (HOUR + PROPAGATION)),
-        nextStep());
+    assertEquals("key " + former + " will be removed", nextStep().text());
+    assertEquals(nowMillis + 1_000L * (HOUR + PROPAGATION), nextStep().atMillis());
   }
 
   /// DS and RRSIG records identify keys by their key tags.

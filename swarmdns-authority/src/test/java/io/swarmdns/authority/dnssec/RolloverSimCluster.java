@@ -10,7 +10,10 @@ import io.swarmdns.authority.dnssec.jobs.RrsigRenewals;
 import io.swarmdns.authority.dnssec.jobs.SignedZoneWriter;
 import io.swarmdns.authority.dnssec.jobs.SigningJob;
 import io.swarmdns.authority.dnssec.keys.ZoneKeySealer;
+import io.swarmdns.authority.dnssec.operator.DsInstructions;
+import io.swarmdns.authority.dnssec.operator.LongestTtl;
 import io.swarmdns.authority.dnssec.operator.ManualKeyChange;
+import io.swarmdns.authority.dnssec.operator.NextSteps;
 import io.swarmdns.authority.dnssec.operator.SigningReport;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
@@ -230,7 +233,16 @@ final class RolloverSimCluster {
   /// Returns the zone's DNSSEC status as operators see it.
   Optional<ZoneSigning> report() {
     try (var zone = group.store().lease(ZONE).orElseThrow()) {
-      return new SigningReport(group.state().settings()).of(ZONE, Optional.of(zone.get()));
+      var cluster = settings();
+      var ttl =
+          cluster
+              .zoneKeys(ZONE)
+              .filter(RolloverStep::dependsOnZoneTtl)
+              .map(signed -> LongestTtl.of(zone.get(), group, signed, cluster, nowMillis));
+      var steps =
+          new NextSteps(
+              new DsInstructions(cluster, parentZones, _ -> true), Instant.ofEpochMilli(nowMillis));
+      return new SigningReport(cluster).of(ZONE, Optional.of(zone.get()), ttl, steps);
     }
   }
 

@@ -15,7 +15,9 @@ import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.ZoneHistory;
+import io.swarmdns.proto.CacheWait;
 import io.swarmdns.proto.ForeignKeysChange;
+import io.swarmdns.proto.PendingStep;
 import io.swarmdns.proto.PlacedGroup;
 import io.swarmdns.proto.PlacedZone;
 import io.swarmdns.proto.Role;
@@ -118,6 +120,10 @@ class RolloverWaitTest {
         .problems(Instant.ofEpochMilli(cluster.nowMillis())).stream().map(Problem::text).toList();
   }
 
+  private List<String> pendingCodes() {
+    return report().getPendingList().stream().map(PendingStep::getCode).toList();
+  }
+
   private String zsks() {
     return setting().getKeysList().stream()
         .filter(key -> key.hasZone())
@@ -209,6 +215,79 @@ class RolloverWaitTest {
     assertEquals("COMING", ksks());
     run(HOUR);
     assertEquals("WANTED", ksks());
+  }
+
+  /// Checks that the first DS record is due at the time that is announced before signing.
+  private CacheWait assertFirstDsIsPunctual(int ttlSeconds) throws InterruptedException {
+    var announced = report();
+    assertEquals(
+        cluster.nowMillis() + 1_000L * (ttlSeconds + PROPAGATION), announced.getNextMillis());
+    run(5);
+    assertEquals(announced.getNextMillis(), report().getNextMillis());
+    assertEquals(announced.getNextWait(), report().getNextWait());
+    run(ttlSeconds + PROPAGATION - 6);
+    assertEquals(List.of(), pendingCodes());
+    run(3);
+    assertEquals(List.of("add-ds"), pendingCodes());
+    assertEquals(List.of(), clusterWarnings());
+    return announced.getNextWait();
+  }
+
+  @Test
+  void theFirstDsWaitsForTheLongestTtlExceptThatOfGlue() throws InterruptedException {
+    sign(FeatureLevel.CURRENT);
+    setTtl(3 * HOUR);
+    cluster.edit(
+        List.of(
+            RolloverSimOperator.set("sub", "NS", TTL, "ns.sub"),
+            RolloverSimOperator.set("ns.sub", "A", DAY, "192.0.2.2")));
+    assertEquals(
+        "the TTL of www.example.test. A (10800 s) plus the propagation delay (%d s)"
+            .formatted(PROPAGATION),
+        assertFirstDsIsPunctual(3 * HOUR).getText());
+  }
+
+  @Test
+  void theFirstDsWaitsForATtlThatWasLoweredBeforeSigning() throws InterruptedException {
+    sign(FeatureLevel.CURRENT);
+    setTtl(3 * HOUR);
+    setTtl(TTL);
+    var wait = assertFirstDsIsPunctual(3 * HOUR);
+    assertEquals(3 * HOUR, wait.getZoneTtlSeconds());
+    assertEquals("", wait.getOwner());
+  }
+
+  @Test
+  void theFirstDsWaitsForALongerDnskeyTtl() throws InterruptedException {
+    sign(FeatureLevel.CURRENT);
+    cluster.policy(policy(3 * HOUR));
+    assertEquals(3 * HOUR, assertFirstDsIsPunctual(3 * HOUR).getDnskeyTtlSeconds());
+  }
+
+  @Test
+  void aDsStepIsPendingAlthoughATimedStepIsNext() throws InterruptedException {
+    establish();
+    run(DAY);
+    setTtl(DAY);
+    roll(KeyRole.ALL);
+    run(3 * HOUR);
+    assertTrue(report().getNextMillis() > 0, report().getNext());
+    assertEquals(List.of("add-ds"), pendingCodes());
+    assertEquals(List.of(), clusterWarnings());
+    cluster.operations().confirmDs(ADMIN, ZONE);
+    assertEquals(List.of(), pendingCodes());
+  }
+
+  @Test
+  void theDsStepOfAnEmergencyRolloverIsAProblem() throws InterruptedException {
+    establish();
+    cluster.operations().roll(ADMIN, ZONE, KeyRole.KSK, true);
+    run(3 * HOUR);
+    assertEquals(List.of("add-ds"), pendingCodes());
+    assertTrue(clusterWarnings().getFirst().contains("emergency rollover"));
+    assertEquals(clusterWarnings(), report().getWarningsList());
+    cluster.operations().confirmDs(ADMIN, ZONE);
+    assertEquals(List.of(), clusterWarnings());
   }
 
   @Test
@@ -364,7 +443,8 @@ class RolloverWaitTest {
     assertEquals(NEW_ZSK_WAITS, zsks());
     var key = "key " + ZoneKeys.tag(setting().getKeysList().getLast());
     assertTrue(report().getNext().endsWith(key + ", then run swarmctl dnssec foreign confirm"));
-    assertTrue(clusterWarnings().getFirst().contains(key));
+    assertEquals(List.of(), clusterWarnings());
+    assertEquals(List.of("other-operator"), pendingCodes());
     change(confirm);
     assertWaits(NEW_ZSK_WAITS, PROPAGATION + TTL);
   }

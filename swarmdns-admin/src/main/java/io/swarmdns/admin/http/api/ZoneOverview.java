@@ -43,7 +43,7 @@ final class ZoneOverview {
     return Route.of(
             "GET overview?contains&only&after&limit&sort&offset&without_dnssec&view&findings",
             ZONES,
-            "Lists one page of zones, by default 100, optionally only the changed, unsigned, secondary or troubled"
+            "Lists one page of zones, by default 100, optionally only the changed, unsigned, secondary, troubled or pending"
                 + " ones, and sorted by name, records or changed (descending with a leading -). With 'findings', each zone is checked, and counts as troubled if it has a finding",
             ZoneOverview::list)
         .withReplyType(ListZonesReply.getDescriptor());
@@ -71,6 +71,7 @@ final class ZoneOverview {
         ListZonesRequest.newBuilder()
             .setAfter(isOffset ? "" : after)
             .setContains(isUnicode ? IDNA_PREFIX : text)
+            .setPending(call.parameter("only").equals("pending"))
             .setWithoutDnssec(call.flag("without_dnssec", false));
     if (call.exchange().parameters().containsKey("view")) {
       request.setView(call.parameter("view"));
@@ -143,6 +144,7 @@ final class ZoneOverview {
       case "changed" -> zone -> zone.getChangedMillis() > yesterday;
       case "unsigned" -> zone -> !zone.getIsSigned();
       case "secondary" -> zone -> zone.getPrimariesCount() > 0;
+      case "pending" -> zone -> zone.getPendingCount() > 0;
       case "troubled" ->
           zone ->
               zone.getUnreachable()
@@ -151,7 +153,7 @@ final class ZoneOverview {
                   || !zone.getFailure().isEmpty();
       default ->
           throw ApiException.invalid(
-              "parameter 'only' must be changed, unsigned, secondary or troubled");
+              "parameter 'only' must be changed, unsigned, secondary, troubled or pending");
     };
   }
 

@@ -19,8 +19,12 @@ import java.util.stream.Stream;
 /// Describes the upcoming steps for a zone with an offline KSK: the publication of pre-generated
 /// keys, and the next signing request. Stateless.
 final class OfflineKskSteps {
-  /// How long before the end of the pre-signed period the operator is warned.
-  private static final Duration WARNING_PERIOD = Duration.ofDays(30);
+  /// How long before the end of the pre-signed period a new request becomes a pending step.
+  private static final Duration NOTICE_PERIOD = Duration.ofDays(30);
+
+  /// How long before that end the pending step also becomes a problem. It precedes the alert about
+  /// expiring signatures, because a signing ceremony takes days to arrange.
+  private static final Duration WARNING_PERIOD = Duration.ofDays(7);
 
   private OfflineKskSteps() {}
 
@@ -45,26 +49,47 @@ final class OfflineKskSteps {
     if (!zone.hasOffline() || zone.getEnding() || zone.getStripping()) {
       return Optional.empty();
     }
-    long notice = zone.getOffline().getUntilMillis() - WARNING_PERIOD.toMillis();
+    long notice = zone.getOffline().getUntilMillis() - NOTICE_PERIOD.toMillis();
     var request = new RolloverStep("sign a new request with the offline KSK", notice);
     return Stream.concat(
             Stream.of(request), zone.getPlannedKeysList().stream().map(key -> step(zone, key)))
         .min(Comparator.comparingLong(RolloverStep::atMillis));
   }
 
-  /// Returns a warning if the offline KSK must sign a new request soon; otherwise empty.
+  /// Whether a person should now have the offline KSK sign a new request.
+  static boolean needsRequest(SignedZone zone, Instant now) {
+    return zone.hasOffline()
+        && (endsWithin(NOTICE_PERIOD, zone, now) || awaitingSignature(zone).isPresent());
+  }
+
+  private static boolean endsWithin(Duration period, SignedZone zone, Instant now) {
+    return zone.hasOffline() && !zone.getEnding() && !now.isBefore(until(zone).minus(period));
+  }
+
+  private static Instant until(SignedZone zone) {
+    return Instant.ofEpochMilli(zone.getOffline().getUntilMillis());
+  }
+
+  static String instruction(ZoneId id, SignedZone zone) {
+    return "sign a new request with the offline KSK, whose signatures cover the time until %s; create it with %s"
+        .formatted(until(zone).truncatedTo(ChronoUnit.SECONDS), requestCommand(id));
+  }
+
+  private static ShellCommand requestCommand(ZoneId id) {
+    return ShellCommand.of("swarmctl dnssec request", id, "FILE");
+  }
+
+  /// Returns a warning if the signatures from the offline KSK are about to end; otherwise empty.
   static Optional<Problem> problem(ZoneId id, SignedZone zone, Instant now) {
-    var until = Instant.ofEpochMilli(zone.getOffline().getUntilMillis());
-    return !zone.hasOffline() || zone.getEnding() || now.isBefore(until.minus(WARNING_PERIOD))
+    return !endsWithin(WARNING_PERIOD, zone, now)
         ? Optional.empty()
         : Optional.of(
             new Problem(
                     ProblemKind.DNSSEC,
                     "the signatures from the offline KSK of %s cover only the time until %s, and DNSSEC validation will fail a few days later"
-                        .formatted(id, until.truncatedTo(ChronoUnit.SECONDS)),
+                        .formatted(id, until(zone).truncatedTo(ChronoUnit.SECONDS)),
                     Remedy.clause(
-                        "create a new request for the KSK to sign with: ",
-                        ShellCommand.of("swarmctl dnssec request", id, "FILE")))
+                        "create a new request for the KSK to sign with: ", requestCommand(id)))
                 .inZone(id));
   }
 

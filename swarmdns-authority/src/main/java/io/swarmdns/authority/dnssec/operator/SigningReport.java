@@ -5,8 +5,6 @@ import io.swarmdns.authority.dnssec.KeyStepCheck;
 import io.swarmdns.authority.dnssec.KnownDs;
 import io.swarmdns.authority.dnssec.LaggingServers;
 import io.swarmdns.authority.dnssec.ManualKeys;
-import io.swarmdns.authority.dnssec.MultiSignerKeys;
-import io.swarmdns.authority.dnssec.RolloverStep;
 import io.swarmdns.authority.dnssec.keys.ZoneKeys;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
@@ -36,28 +34,32 @@ import java.util.stream.Collectors;
 
 /// Builds the DNSSEC status of zones for operators. Needs no access to private keys.
 public record SigningReport(Settings cluster) {
-  /// @param zone a version on which the caller holds a lease; empty if this node does not have the
-  ///   zone
+  /// @param zone a version on which the caller holds a lease; empty to omit the validity of the
+  ///   signatures
+  /// @param ttl empty if this node does not have the zone, or the next step does not depend on it
   /// @return empty if the cluster does not sign the zone
-  public Optional<ZoneSigning> of(ZoneId id, Optional<ZoneVersion> zone) {
-    return cluster.zoneKeys(id).map(signed -> of(id, signed, zone));
+  public Optional<ZoneSigning> of(
+      ZoneId id, Optional<ZoneVersion> zone, Optional<LongestTtl> ttl, NextSteps steps) {
+    return cluster
+        .zoneKeys(id)
+        .map(signed -> {
+          var report = withoutSteps(id, signed, zone, steps.now());
+          steps.addTo(report, id, signed, ttl);
+          return report.build();
+        });
   }
 
   /// Returns a warning for each zone that fails validation because of its DS records, whose key
-  /// rollover is suspended or delayed, or that will soon fail unless its offline KSK signs a new
-  /// request.
+  /// rollover is suspended or delayed, or in which a [pending step][PendingSteps] has become
+  /// harmful.
   public List<Problem> problems(Instant now) {
     var problems = new ArrayList<Problem>();
     var delayed = new TreeMap<String, List<ZoneId>>();
     for (var setting : cluster.all(Kind.SIGNED_ZONE)) {
       var zone = ZoneId.parse(setting.getKey().getName());
       var signed = setting.getSignedZone();
-      problems.addAll(safetyWarnings(zone, signed));
-      OfflineKskSteps.problem(zone, signed, now).ifPresent(problems::add);
-      MultiSignerKeys.awaitedStep(signed)
-          .ifPresent(
-              step -> problems.add(problem(zone, "the key rollover of " + zone + " is " + step)));
-      for (var server : new LaggingServers(cluster, zone).recorded(signed)) {
+      problems.addAll(safetyWarnings(zone, signed, now));
+      for (var server : new LaggingServers(cluster, zone).delaying(signed, now.toEpochMilli())) {
         delayed.computeIfAbsent(server, _ -> new ArrayList<>()).add(zone);
       }
     }
@@ -66,11 +68,13 @@ public record SigningReport(Settings cluster) {
     return problems;
   }
 
-  private static List<Problem> safetyWarnings(ZoneId zone, SignedZone signed) {
+  private List<Problem> safetyWarnings(ZoneId zone, SignedZone signed, Instant now) {
     var warnings = new ArrayList<>(new KnownDs(zone, signed).warnings());
     if (!signed.getRefusal().isEmpty()) {
       warnings.add(problem(zone, KeyStepCheck.warning(zone, signed.getRefusal())));
     }
+    OfflineKskSteps.problem(zone, signed, now).ifPresent(warnings::add);
+    EmergencyRollover.problem(cluster, zone, signed).ifPresent(warnings::add);
     return warnings;
   }
 
@@ -78,17 +82,18 @@ public record SigningReport(Settings cluster) {
     return new Problem(ProblemKind.DNSSEC, message, Remedy.NONE).inZone(zone);
   }
 
-  private ZoneSigning of(ZoneId id, SignedZone signed, Optional<ZoneVersion> zone) {
+  private ZoneSigning.Builder withoutSteps(
+      ZoneId id, SignedZone signed, Optional<ZoneVersion> zone, Instant now) {
     var report =
         ZoneSigning.newBuilder()
             .setOrigin(id.toString())
             .setPolicy(signed.getPolicy())
             .setManual(signed.getManual())
             .setEnding(signed.getEnding() || signed.getStripping() && !signed.getManual())
-            .addAllWarnings(safetyWarnings(id, signed).stream().map(Problem::text).toList())
+            .addAllWarnings(safetyWarnings(id, signed, now).stream().map(Problem::text).toList())
             .addAllForeignServers(signed.getForeignServersList())
             .addAllWarnings(exposedKeyWarnings(id, signed));
-    for (var server : new LaggingServers(cluster, id).recorded(signed)) {
+    for (var server : new LaggingServers(cluster, id).delaying(signed, now.toEpochMilli())) {
       report.addWarnings(LaggingServers.problem(cluster, server, List.of(id)).text());
     }
     report.addAllWarnings(ManualKeys.warnings(signed));
@@ -115,12 +120,7 @@ public record SigningReport(Settings cluster) {
         report.addDelegation(info.getDs());
       }
     }
-    int ttl = ends.map(SignatureEnds::ttlSeconds).orElse(0);
-    OfflineKskSteps.awaitingSignature(signed)
-        .or(() -> RolloverStep.of(signed, cluster.signingPolicy(signed), ttl))
-        .or(() -> OfflineKskSteps.next(signed))
-        .ifPresent(step -> report.setNext(step.text()).setNextMillis(step.atMillis()));
-    return report.build();
+    return report;
   }
 
   /// Returns a warning for each removed primary node that had copies of the zone's private keys.
