@@ -27,8 +27,7 @@ export function pendingOf(zones) {
 }
 
 /** @param {string} origin */
-const zoneLink = (origin) =>
-  h("a.link", { href: `#/zone-settings${query({ name: origin })}` }, zoneName({ origin }));
+const zoneLink = (origin) => h("a.link", { href: `#/zone-settings${query({ name: origin })}` }, zoneName({ origin }));
 
 /**
  * @param {PendingEntry[]} entries
@@ -39,7 +38,11 @@ export function pendingList(entries, qualifier = "") {
     const more = zone_count - first_zones.length;
     const zones = first_zones.map((origin, i) => [i > 0 && ", ", zoneLink(origin)]);
     const others = h("a.link", { href: "#/zones?only=pending" }, `${qualifier}${count(more, "more zone")}`);
-    return h("li", dot("unknown"), h("div", h("b", sentence(title)), h("p.help", zones, more > 0 && [" and ", others])));
+    return h(
+      "li",
+      dot("unknown"),
+      h("div", h("b", sentence(title)), h("p.help", zones, more > 0 && [" and ", others])),
+    );
   };
   return h("ul.items", entries.map(row));
 }

@@ -38,10 +38,7 @@ function roll(zone, status, again) {
   const content = [
     h("p", "The cluster publishes a new key, and retires the old key once resolvers no longer need it."),
     hasSeparateKeys && choice("Keys to replace", "which", { ZONE: "ZSK", ENTRY: "KSK", ALL: "Both" }),
-    h(
-      "p",
-      `A new ${hasSeparateKeys ? "KSK" : "key"} needs a new DS record ${dsPlace(status)}. ${then}`,
-    ),
+    h("p", `A new ${hasSeparateKeys ? "KSK" : "key"} needs a new DS record ${dsPlace(status)}. ${then}`),
   ];
   const title = `Key rollover: ${bare(zone.origin)}`;
   changeDialog({ title, content, verb: "Start rollover", again }, async ({ which }) => {
