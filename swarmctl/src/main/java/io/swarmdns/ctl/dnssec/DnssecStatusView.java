@@ -20,10 +20,10 @@ public final class DnssecStatusView {
           .with("NEXT STEP", "next", zone -> Cells.orNull(zone.getNext()))
           .with("DUE", "next_at", zone -> Cells.time(zone.getNextMillis()))
           .with("POLICY", "policy", zone -> Cells.orNull(zone.getPolicy()))
-          .with("WAITS FOR", "next_wait", zone -> Cells.orNull(zone.getNextWait().getText()))
+          .withDetail("WAITS FOR", "next_wait", zone -> Cells.orNull(zone.getNextWait().getText()))
           .withJson(
               "pending", zone -> zone.getPendingList().stream().map(PendingStep::getCode).toList())
-          .withText("ALSO PENDING", DnssecStatusView::otherPendingSteps)
+          .withDetail("ALSO PENDING", "also_pending", DnssecStatusView::otherPendingSteps)
           .withDetail("PARENT ZONE", "parent", zone -> Cells.orNull(zone.getParent()))
           .withDetail(
               "DS MAINTAINED", "ds_maintained", zone -> zone.getDsMaintained() ? true : null)
