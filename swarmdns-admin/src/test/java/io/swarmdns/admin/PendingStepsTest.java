@@ -41,6 +41,7 @@ import io.swarmdns.zone.name.ZoneId;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
@@ -233,7 +234,7 @@ class PendingStepsTest {
     node.hold(1);
     assertCommitted(edit(node, createZone(PARENT, 1)));
     createAwaitingDs(CHILD);
-    node.groups.remove(1).close();
+    Objects.requireNonNull(node.groups.remove(1)).close();
     assertNext("in the zone example.org. of this cluster");
     assertNext(SUGGESTION);
     assertEquals(List.of("add-ds 1 [team.example.org.]"), pending(status()));
@@ -327,7 +328,7 @@ class PendingStepsTest {
     node.hold(1);
     assertCommitted(edit(node, createZone(CHILD, 1)));
     var _ = node.admin().signZone(SignZoneRequest.newBuilder().setOrigin(CHILD).build());
-    node.groups.remove(1).close();
+    Objects.requireNonNull(node.groups.remove(1)).close();
     var request = ListSigningRequest.getDefaultInstance();
     assertEquals(0, node.admin().listSigning(request).getZones(0).getNextMillis());
 

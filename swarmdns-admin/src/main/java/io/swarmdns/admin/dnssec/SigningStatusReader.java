@@ -9,13 +9,13 @@ import io.swarmdns.authority.dnssec.operator.NextSteps;
 import io.swarmdns.authority.dnssec.operator.SigningReport;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.SignedZone;
-/// Reads the DNSSEC status of zones for the current call. The time of the next step can depend on
-/// the zone's TTLs. A node that lacks the zone uses the TTL that the zone's leader last recorded.
 import io.swarmdns.proto.ZoneSigning;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.Optional;
 
+/// Reads the DNSSEC status of zones for the current call. The time of the next step can depend on
+/// the zone's TTLs. A node that lacks the zone uses the TTL that the zone's leader last recorded.
 final class SigningStatusReader {
   private final AdminContext context;
   private final Settings cluster;
