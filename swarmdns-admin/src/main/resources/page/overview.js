@@ -128,13 +128,19 @@ class Problems {
   }
 }
 
-/** The card of the pending steps, which is hidden while there are none. */
+/** The card of the pending steps, which is absent while there are none. */
 class Pending {
   #list = h("div");
-  card = card("Pending steps", "zones?only=pending", this.#list);
+  #card = card("Pending steps", "zones?only=pending", this.#list);
+  #previous;
 
-  constructor() {
-    this.show([]);
+  /** @param {Element} previous the card above this one */
+  constructor(previous) {
+    this.#previous = previous;
+  }
+
+  #insert() {
+    if (!this.#card.parentNode) this.#previous.after(this.#card);
   }
 
   /**
@@ -142,7 +148,8 @@ class Pending {
    * @param {string} [qualifier]
    */
   show(entries, qualifier) {
-    this.card.toggleAttribute("hidden", entries.length === 0);
+    if (entries.length > 0) this.#insert();
+    else this.#card.remove();
     update(this.#list, pendingList(entries, qualifier));
   }
 
@@ -151,7 +158,7 @@ class Pending {
       const { zones, more } = await get(`overview${query({ only: "pending", limit: OWN_PENDING_MAX })}`);
       this.show(pendingOf(zones), more ? "at least " : "");
     } catch (error) {
-      this.card.removeAttribute("hidden");
+      this.#insert();
       update(this.#list, h("p.help", `The pending steps are unknown: ${/** @type {Error} */ (error).message}`));
     }
   }
@@ -162,13 +169,14 @@ export async function overview({ signal }) {
   /** @type {Status | false} */
   const first = seesAll() && (await get("swarm"));
   const problems = new Problems();
-  const pending = new Pending();
+  const problemCard = card("Problems", false, problems.list);
+  const pending = new Pending(problemCard);
   const facts = h("div.facts");
   const [changes, traffic, backups] = [h("div.loading"), h("div.loading"), h("div.loading")];
   const map = new ClusterMap();
   const body = h(
     "div.overview",
-    h("div", card("Problems", false, problems.list), pending.card, card("Changes", seesAll() && "audit", changes)),
+    h("div", problemCard, card("Changes", seesAll() && "audit", changes)),
     h(
       "div",
       first && card("Gossip and pheromone routing", "swarm", map.element),
