@@ -12,6 +12,7 @@ import "./guard-journeys.js";
 import "./timed-journeys.js";
 import "./delegation-journeys.js";
 import "./settings-journeys.js";
+import "./pending-journeys.js";
 import "./site-journeys.js";
 import "./overview-journeys.js";
 
