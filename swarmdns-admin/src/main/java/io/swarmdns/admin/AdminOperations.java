@@ -45,6 +45,7 @@ import io.swarmdns.admin.zone.ZoneMoveHandler;
 import io.swarmdns.cluster.audit.AuditReader;
 import io.swarmdns.cluster.backup.vault.BackupHistoryReader;
 import io.swarmdns.proto.AdminGrpc;
+import io.swarmdns.proto.ApplySettingsRequest;
 import io.swarmdns.proto.SettingKey.Kind;
 
 /// The table of admin operations, with one row for each method of the `Admin` service in
@@ -114,6 +115,7 @@ record AdminOperations(
         .catchUpIf(_ -> true)
         .http("GET settings?secrets", "Returns all settings that an operator declares");
     rows.unary(AdminGrpc.getApplySettingsMethod(), PREVIEW, declarations::apply)
+        .previewIf(ApplySettingsRequest::getDryRun)
         .catchUpIf(_ -> true)
         .http(
             "PUT settings?dry_run&prune&prune_scope&expected_state&comment",
@@ -397,6 +399,7 @@ record AdminOperations(
             AdminGrpc.getGetSavedZoneEpochsMethod(),
             EDIT,
             (_, request) -> request.getDrill() ? drills.epochs() : restore.epochs(request))
+        .budgeted()
         .noHttp(NEEDS_BACKUP_KEY);
     rows.streaming(
             AdminGrpc.getExportSavedZoneMethod(),

@@ -11,6 +11,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.Status.Code;
 import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.authority.health.Verdict;
+import io.swarmdns.authority.settings.DrainSettings;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.AdminPolicy;
@@ -19,10 +20,13 @@ import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.PoolSpec;
 import io.swarmdns.proto.PutPoolRequest;
 import io.swarmdns.proto.PutSteeringPolicyRequest;
+import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.StatusRequest;
 import io.swarmdns.proto.SteeringName;
 import io.swarmdns.proto.SteeringPolicySpec;
 import io.swarmdns.proto.SteeringSetting;
+import io.swarmdns.proto.TargetDrain;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneText;
 import io.swarmdns.zone.name.DomainName;
@@ -31,6 +35,7 @@ import io.swarmdns.zone.store.SteeredRRset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -103,6 +108,23 @@ class SteeringAdminTest {
       var _ = node.admin().deletePool(name);
       assertFails(Code.NOT_FOUND, "pool eu not found", () -> node.admin().getPool(name));
     }
+  }
+
+  @Test
+  void theStatusListsAllDrainsOfTheClusterButOnlyTheFirstOfZones() throws Exception {
+    for (var zone : List.of("", "example.")) {
+      for (int i = 0; i < 103; i++) {
+        var drain = TargetDrain.newBuilder().setZone(zone).setAddress("192.0.2." + i).build();
+        node.set(
+            Setting.newBuilder().setKey(DrainSettings.key(drain)).setTargetDrain(drain).build());
+      }
+    }
+
+    var warnings = node.admin().getStatus(StatusRequest.getDefaultInstance()).getWarningsList();
+    assertEquals(103, warnings.stream().filter(text -> text.startsWith("target 192.")).count());
+    assertEquals(100, warnings.stream().filter(text -> text.contains("example.: target")).count());
+    assertTrue(
+        warnings.toString().contains("there are 3 more drains in zones"), warnings::toString);
   }
 
   @Test

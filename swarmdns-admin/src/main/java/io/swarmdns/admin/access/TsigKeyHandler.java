@@ -111,7 +111,7 @@ public record TsigKeyHandler(AdminContext context) {
 
   public ListKeysReply list() {
     var now = context.clusterSettings();
-    var users = new SettingReferences(now).users();
+    var users = new SettingReferences(now).usersOfTsigKeys();
     var reply = ListKeysReply.newBuilder().setHmacMd5Allowed(allowsHmacMd5(now));
     for (var setting : now.all(Kind.TSIG_KEY)) {
       reply.addKeys(

@@ -2,10 +2,12 @@ package io.swarmdns.admin.http;
 
 import io.swarmdns.admin.rpc.AdminChannel;
 import io.swarmdns.admin.rpc.ReplyBudget;
+import io.swarmdns.admin.rpc.WorkingMemory;
 import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.authority.acl.ApiKeyScope;
 import io.swarmdns.authority.live.ResponseBudget;
 import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.proto.AdminGrpc;
@@ -23,6 +25,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -109,7 +112,9 @@ public final class ApiCall implements AutoCloseable {
   /// Returns a client of the admin service that makes its calls on behalf of the request's API key.
   public AdminGrpc.AdminBlockingStub admin() {
     var admin = AdminGrpc.newBlockingStub(server.admin.forKey(key));
-    return replyMemory == null ? admin : admin.withInterceptors(new ReplyCharger(replyMemory));
+    return replyMemory == null
+        ? admin
+        : admin.withInterceptors(new ReplyCharger(replyMemory, estimates()));
   }
 
   /// Charges all further replies of the admin service to the [ReplyBudget], until [#retainOnly] or
@@ -121,6 +126,16 @@ public final class ApiCall implements AutoCloseable {
   /// Like [#chargeReplies], but first waits for the budget's minimum.
   public void awaitReplyMemory() throws InterruptedException {
     replyMemory().admit();
+  }
+
+  /// Waits for the memory of a large structure that the handler itself builds.
+  public void awaitWorkingMemory(ToLongFunction<WorkingMemory> estimate)
+      throws InterruptedException {
+    replyMemory().admitStep(estimate.applyAsLong(estimates()));
+  }
+
+  private WorkingMemory estimates() {
+    return new WorkingMemory(new ZoneLocator(this::settings, server.cluster.store()));
   }
 
   private ReplyBudget.Reservation replyMemory() {

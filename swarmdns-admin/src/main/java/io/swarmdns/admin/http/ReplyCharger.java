@@ -12,12 +12,15 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.rpc.ReplyBudget;
+import io.swarmdns.admin.rpc.WorkingMemory;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Adds each message that an HTTP request receives from the admin service to the request's
-/// reservation. A message that does not fit ends the call with the budget's rejection.
-record ReplyCharger(ReplyBudget.Reservation reservation) implements ClientInterceptor {
+/// Charges the calls that an HTTP request makes to the admin service to the request's reservation.
+/// A call first waits for its [WorkingMemory]. A reply that does not fit ends the call with the
+/// budget's rejection.
+record ReplyCharger(ReplyBudget.Reservation reservation, WorkingMemory estimates)
+    implements ClientInterceptor {
   @Override
   public <Q, R> ClientCall<Q, R> interceptCall(
       MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
@@ -26,6 +29,17 @@ record ReplyCharger(ReplyBudget.Reservation reservation) implements ClientInterc
       @Override
       public void start(ClientCall.Listener<R> listener, Metadata headers) {
         super.start(new ChargingListener<>(listener, call), headers);
+      }
+
+      @Override
+      public void sendMessage(Q request) {
+        try {
+          reservation.admitStep(estimates.of(request));
+        } catch (InterruptedException e) {
+          Thread.currentThread().interrupt();
+          throw Status.CANCELLED.withCause(e).asRuntimeException();
+        }
+        super.sendMessage(request);
       }
     };
   }

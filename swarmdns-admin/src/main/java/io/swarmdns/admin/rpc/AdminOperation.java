@@ -26,6 +26,7 @@ public final class AdminOperation<Q, R> {
   private Optional<String> httpExclusion = Optional.empty();
   private boolean managesCluster;
   private boolean isBudgeted;
+  private Optional<Predicate<Q>> previews = Optional.empty();
   private boolean isNeededByChanges;
 
   /// @param line the HTTP method, path, query parameters and success status, such as `POST grants
@@ -86,6 +87,21 @@ public final class AdminOperation<Q, R> {
 
   public boolean isBudgeted() {
     return isBudgeted;
+  }
+
+  /// Makes the previews of a changing operation wait for their [WorkingMemory]. Their replies are
+  /// never discarded.
+  public AdminOperation<Q, R> previewIf(Predicate<Q> condition) {
+    previews = Optional.of(condition);
+    return this;
+  }
+
+  boolean hasPreviews() {
+    return previews.isPresent();
+  }
+
+  boolean waitsForMemory(Q request) {
+    return isBudgeted || previews.filter(isPreview -> isPreview.test(request)).isPresent();
   }
 
   /// Exempts the calls of other nodes from the [ReplyBudget], because changes depend on them.

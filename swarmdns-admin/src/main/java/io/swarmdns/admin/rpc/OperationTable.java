@@ -148,7 +148,10 @@ public final class OperationTable {
           var responses = new ResponseStream<>(observer);
           try {
             // Waiting inside a pool would let one credential occupy all of its threads.
-            ReplyBudgetInterceptor.admitCurrentCall();
+            if (get(method).waitsForMemory(request)) {
+              ReplyBudgetInterceptor.admitCurrentCall(
+                  () -> new WorkingMemory(context.locator()).of(request));
+            }
           } catch (InterruptedException | StatusRuntimeException e) {
             responses.fail(CallExecutor.status(e));
             return;

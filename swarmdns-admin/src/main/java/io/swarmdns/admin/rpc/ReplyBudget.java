@@ -16,12 +16,14 @@ import java.util.concurrent.TimeUnit;
 /// Thread-safe.
 ///
 /// The size of a reply is unknown in advance. A request therefore first waits for a fixed minimum,
-/// and its [Reservation] then grows with the messages that it holds. Growth never waits, so
-/// requests that hold memory cannot deadlock: a request that does not fit is rejected.
+/// or for its estimated [WorkingMemory] if that is larger. Its [Reservation] then grows with the
+/// messages that it holds. Growth never waits, so requests that hold memory cannot deadlock: a
+/// request that does not fit is rejected.
 ///
 /// A credential may hold half of the budget. New requests of clients stop earlier, at a quarter for
 /// a credential and at three quarters for the node. The remainder lets running requests grow, and
-/// admits the calls of other nodes, whose requests would otherwise wait for each other.
+/// admits the calls of other nodes, whose requests would otherwise wait for each other. A request
+/// with a large estimate may cross the limit of a quarter, so that it can run at all.
 public final class ReplyBudget {
   private static final int HEAP_DIVISOR = 3;
   private static final long MINIMUM_BYTES = 2 << 20;
@@ -45,7 +47,8 @@ public final class ReplyBudget {
 
   private record Limits(long credentialBytes, long nodeBytes) {}
 
-  private record Waiter(Reservation reservation, Limits limits, CountDownLatch admitted) {}
+  private record Waiter(
+      Reservation reservation, long bytes, Limits limits, CountDownLatch admitted) {}
 
   /// @param timeout the longest wait of a client's request
   ReplyBudget(long totalBytes, Duration timeout) {
@@ -83,21 +86,28 @@ public final class ReplyBudget {
         && usedBytes + moreBytes <= limits.nodeBytes;
   }
 
+  /// Only the minimum of a request must fit below the limit of its credential. The rest of its
+  /// estimate may reach the hard limit.
+  private Limits widened(Limits limits, long bytes) {
+    long credentialBytes = limits.credentialBytes + bytes - minimumBytes;
+    return new Limits(Math.min(credentialBytes, hardLimits.credentialBytes), limits.nodeBytes);
+  }
+
   /// Admits the waiting requests that fit. The credential with the least memory comes first, and
   /// its requests are admitted in the order of their arrival.
   private void admitWaiters() {
     while (!waiters.isEmpty()) {
       var next =
           waiters.stream()
-              .filter(waiter -> fits(waiter.reservation.credential, minimumBytes, waiter.limits))
+              .filter(waiter -> fits(waiter.reservation.credential, waiter.bytes, waiter.limits))
               .min(Comparator.comparingLong(waiter -> bytesOf(waiter.reservation.credential)))
               .orElse(null);
       if (next == null) {
         return;
       }
       waiters.remove(next);
-      next.reservation.floorBytes = minimumBytes;
-      next.reservation.setHeld(Math.max(minimumBytes, next.reservation.heldBytes));
+      next.reservation.floorBytes = next.bytes;
+      next.reservation.setHeld(Math.max(next.bytes, next.reservation.heldBytes));
       next.admitted.countDown();
     }
   }
@@ -134,27 +144,51 @@ public final class ReplyBudget {
 
     /// Waits for the minimum, on behalf of a client that is connected to this node.
     public void admit() throws InterruptedException {
-      admit(clientLimits, timeout);
+      admit(0);
     }
 
-    /// Waits for the minimum, on behalf of another node. The wait ends before that node's timeout,
+    /// Like [#admit()], for a request with an estimate of its [WorkingMemory].
+    void admit(long workingBytes) throws InterruptedException {
+      admit(workingBytes, clientLimits, timeout);
+    }
+
+    /// Waits for the [WorkingMemory] of a further step, unless the minimum covers that step.
+    public void admitStep(long workingBytes) throws InterruptedException {
+      if (workingBytes > minimumBytes) {
+        admit(workingBytes);
+      }
+    }
+
+    /// Like [#admit(long)], on behalf of another node. The wait ends before that node's timeout,
     /// which would report this node as unreachable.
-    void admitForwarded() throws InterruptedException {
-      admit(hardLimits, timeout.dividedBy(2));
+    void admitForwarded(long workingBytes) throws InterruptedException {
+      admit(workingBytes, hardLimits, timeout.dividedBy(2));
     }
 
-    private void admit(Limits limits, Duration wait) throws InterruptedException {
-      var waiter = new Waiter(this, limits, new CountDownLatch(1));
+    private void admit(long workingBytes, Limits limits, Duration wait)
+        throws InterruptedException {
+      // An estimate can be too high, so a request is rejected only if it exceeds the whole budget.
+      if (workingBytes > totalBytes) {
+        throw tooLarge();
+      }
+      // A request of the maximum size can start beside one small request of its credential, but
+      // not beside another request of this size on the node.
+      long bytes =
+          Math.clamp(workingBytes, minimumBytes, hardLimits.credentialBytes - minimumBytes);
+      var waiter = new Waiter(this, bytes, widened(limits, bytes), new CountDownLatch(1));
       synchronized (ReplyBudget.this) {
         requireOpen();
-        if (floorBytes > 0) {
+        if (floorBytes >= bytes) {
           return;
         }
         if (waiters.stream().filter(each -> each.reservation.credential.equals(credential)).count()
             >= WAITING_PER_CREDENTIAL_MAX) {
-          throw busy(credential, minimumBytes, limits);
+          throw busy(credential, bytes, waiter.limits);
         }
         waiters.add(waiter);
+        // Requests that kept the memory of an earlier step would wait for each other.
+        floorBytes = 0;
+        resize(messageBytes);
         admitWaiters();
       }
       boolean isStillWaiting;
@@ -168,7 +202,7 @@ public final class ReplyBudget {
       synchronized (ReplyBudget.this) {
         requireOpen();
         if (isStillWaiting) {
-          throw busy(credential, minimumBytes, limits);
+          throw busy(credential, bytes, waiter.limits);
         }
       }
     }

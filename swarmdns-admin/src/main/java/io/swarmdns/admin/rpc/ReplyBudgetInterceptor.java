@@ -13,6 +13,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.peer.channel.Caller;
 import java.util.Objects;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Charges the replies of reading gRPC calls to the [ReplyBudget], until the transport has sent
@@ -25,15 +26,15 @@ record ReplyBudgetInterceptor(OperationTable operations) implements ServerInterc
       Context.key("swarmdns-reply-memory");
 
   /// Waits until the current call may build its reply.
-  static void admitCurrentCall() throws InterruptedException {
+  static void admitCurrentCall(LongSupplier workingBytes) throws InterruptedException {
     var reservation = RESERVATION.get();
     if (reservation == null) {
       return;
     }
     if (ForwardedCallInterceptor.forwardedBy().isPresent()) {
-      reservation.admitForwarded();
+      reservation.admitForwarded(workingBytes.getAsLong());
     } else {
-      reservation.admit();
+      reservation.admit(workingBytes.getAsLong());
     }
   }
 
@@ -50,14 +51,15 @@ record ReplyBudgetInterceptor(OperationTable operations) implements ServerInterc
     var row = operations.get(call.getMethodDescriptor());
     boolean isStepOfChange =
         row.isNeededByChanges() && ForwardedCallInterceptor.forwardedBy().isPresent();
-    if (!row.isBudgeted() || isStepOfChange || AdminChannel.isCurrentCallInProcess()) {
+    boolean mayRead = row.isBudgeted() || row.hasPreviews();
+    if (!mayRead || isStepOfChange || AdminChannel.isCurrentCallInProcess()) {
       return next.startCall(call, headers);
     }
     var reservation = operations.replies().open(Caller.current());
     var listener =
         Contexts.interceptCall(
             Context.current().withValue(RESERVATION, reservation),
-            new ChargedCall<>(call, reservation),
+            row.isBudgeted() ? new ChargedCall<>(call, reservation) : call,
             headers,
             next);
     return new SimpleForwardingServerCallListener<>(listener) {

@@ -214,6 +214,9 @@ public record ExplainHandler(AdminContext context) {
             .map(status -> "the check has not passed " + status.sinceAndError());
     var drains =
         context.steering().drains().all().stream()
+            // Saves an index for each of the thousands of drains that may exist.
+            .filter(drain ->
+                drain.getAddress().equals(target.host()) || drain.getPool().equals(pool.name()))
             .filter(drain ->
                 DrainSettings.index(List.of(drain)).covers(pool, target, zone.steeringScopes()))
             .map(DrainSettings::describe);

@@ -29,9 +29,12 @@ import java.util.stream.Stream;
 public record SteeringWarnings(AdminContext context) {
   private static final int LISTED_MAX = 10;
 
+  /// The status is exempt from the reply budget, so its size must not grow with the number of
+  /// zones.
+  private static final int ZONE_DRAINS_LISTED_MAX = 100;
+
   /// Returns the warnings for `swarmctl status`.
   public Stream<Problem> all() {
-    var drains = DrainSettings.all(context.clusterSettings()).stream().map(this::drained);
     var seen = new HashSet<List<SteeringRule>>();
     var rules =
         context.steering().plans().get().stream()
@@ -50,8 +53,24 @@ public record SteeringWarnings(AdminContext context) {
             firstMessages(ProblemKind.TARGET_DOWN, context.steering().pools().get().downTargets()),
             first(ProblemKind.TARGET_FORCED, forced()),
             firstMessages(ProblemKind.RULE_CANNOT_MATCH, rules),
-            drains)
+            drains())
         .flatMap(Function.identity());
+  }
+
+  /// Lists all drains of the cluster, and the first drains of zones.
+  private Stream<Problem> drains() {
+    var problems = new ArrayList<Problem>();
+    int ofZones = 0;
+    for (var drain : DrainSettings.all(context.clusterSettings())) {
+      if (drain.getZone().isEmpty() || ++ofZones <= ZONE_DRAINS_LISTED_MAX) {
+        problems.add(drained(drain));
+      }
+    }
+    if (ofZones > ZONE_DRAINS_LISTED_MAX) {
+      var more = "there are " + (ofZones - ZONE_DRAINS_LISTED_MAX) + " more drains in zones";
+      problems.add(new Problem(ProblemKind.DRAIN, more, Remedy.clause("see swarmctl pool list")));
+    }
+    return problems.stream();
   }
 
   private Problem drained(TargetDrain drain) {

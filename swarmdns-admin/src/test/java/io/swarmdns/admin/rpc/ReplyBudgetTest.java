@@ -47,7 +47,7 @@ class ReplyBudgetTest {
     assertRejected("this credential", open("greedy")::admit);
     greedy.getFirst().add(250);
     assertRejected("this credential", () -> greedy.getLast().add(51));
-    assertRejected("this credential", open("greedy")::admitForwarded);
+    assertRejected("this credential", () -> open("greedy").admitForwarded(0));
 
     admit("other", 4);
     assertEquals(1_200, budget.usedBytes());
@@ -61,9 +61,9 @@ class ReplyBudgetTest {
     assertRejected("use another node", open("d")::admit);
 
     for (int i = 0; i < 4; i++) {
-      open("a").admitForwarded();
+      open("a").admitForwarded(0);
     }
-    assertRejected("use another node", open("d")::admitForwarded);
+    assertRejected("use another node", () -> open("d").admitForwarded(0));
     assertEquals(0, budget.waiting());
   }
 
@@ -81,6 +81,55 @@ class ReplyBudgetTest {
     admit("a", 4).getFirst().admit();
 
     assertEquals(400, budget.usedBytes());
+  }
+
+  @Test
+  void aLargeEstimateRunsAloneAndLeavesMemoryForOthers() throws Exception {
+    var large = open("a");
+    large.admit(1_000);
+    assertEquals(700, budget.usedBytes());
+
+    assertRejected("this credential", () -> open("a").admit(1_000));
+    assertRejected("use another node", () -> open("b").admit(1_000));
+    admit("b", 4).forEach(ReplyBudget.Reservation::close);
+
+    large.close();
+    open("b").admit(1_000);
+  }
+
+  @Test
+  void anEstimateAboveTheWholeBudgetIsNotWorthARetry() {
+    assertRejected("request less data", () -> open("a").admit(TOTAL_BYTES + 1));
+  }
+
+  @Test
+  void aSmallStepDoesNotWait() throws Exception {
+    admit("a", 4);
+    open("a").admitStep(100);
+
+    assertEquals(400, budget.usedBytes());
+  }
+
+  @Test
+  void requestsWithALargeStepDoNotWaitForEachOther() throws Exception {
+    budget = new ReplyBudget(TOTAL_BYTES, Duration.ofHours(1));
+    var steps = new ArrayList<Future<?>>();
+    for (var request : admit("a", 4)) {
+      var step =
+          new FutureTask<>(() -> {
+            try (request) {
+              request.admitStep(1_000);
+              return true;
+            }
+          });
+      Thread.startVirtualThread(step);
+      steps.add(step);
+    }
+
+    for (var step : steps) {
+      step.get();
+    }
+    assertEquals(0, budget.usedBytes());
   }
 
   @Test

@@ -4,6 +4,7 @@ import io.swarmdns.authority.acl.ZoneSelection;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.settings.MetadataEntries;
 import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.settings.SettingsLookup;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.name.DomainName;
@@ -31,6 +32,16 @@ public record NotifySet(
   /// other such settings are named by an address.
   public static final String NAME_SERVERS = "ns";
 
+  /// Cached, because each server can list a thousand zones.
+  private static final SettingsLookup<List<SecondaryServer>> SERVERS =
+      new SettingsLookup<>(
+          Kind.SECONDARY,
+          all ->
+              all.stream()
+                  .filter(setting -> !setting.getKey().getName().equals(NAME_SERVERS))
+                  .map(NotifySet::server)
+                  .toList());
+
   /// The empty notify set.
   static final NotifySet NONE =
       new NotifySet(List.of(), Optional.empty(), () -> Settings.EMPTY, _ -> false);
@@ -47,10 +58,7 @@ public record NotifySet(
   static NotifySet of(Supplier<Settings> current, Predicate<ZoneId> isPrivate) {
     var settings = current.get();
     return new NotifySet(
-        settings.all(Kind.SECONDARY).stream()
-            .filter(setting -> !setting.getKey().getName().equals(NAME_SERVERS))
-            .map(NotifySet::server)
-            .toList(),
+        settings.lookup(SERVERS),
         settings
             .get(Kind.SECONDARY, NAME_SERVERS)
             .map(setting -> NotifyOptions.of(setting.getSecondary())),

@@ -12,12 +12,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Finds the settings that refer to TSIG keys and views, as [SettingKinds] declares.
 public record SettingReferences(Settings settings) {
   /// Maps each TSIG key and view to descriptions of its users, such as `grant 3`.
   public Map<SettingKey, Set<String>> users() {
+    return users(SettingReferences::of);
+  }
+
+  /// Like [#users()], without the views, which can have an entry for each API key.
+  public Map<SettingKey, Set<String>> usersOfTsigKeys() {
+    return users(SettingReferences::tsigKeys);
+  }
+
+  private Map<SettingKey, Set<String>> users(Function<Setting, Stream<SettingKey>> references) {
     var users = new HashMap<SettingKey, Set<String>>();
     for (var setting :
         SettingKinds.where(row -> row.hasReferences).stream()
@@ -25,7 +35,8 @@ public record SettingReferences(Settings settings) {
             .flatMap(List::stream)
             .toList()) {
       var kind = SettingKinds.of(setting.getKey().getKind());
-      of(setting)
+      references
+          .apply(setting)
           .forEach(key ->
               users
                   .computeIfAbsent(key, _ -> new LinkedHashSet<>())

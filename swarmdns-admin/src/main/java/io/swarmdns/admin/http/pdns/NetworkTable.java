@@ -14,9 +14,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// Translates between match lists, in which the first match wins, and the network table of
@@ -38,6 +39,9 @@ final class NetworkTable {
 
   private final Map<Prefix, List<Element>> elements = new HashMap<>();
 
+  /// The prefix lengths in use, which are few even in a large table.
+  private final NavigableSet<Integer> lengths = new TreeSet<>();
+
   /// The view of each network. The default view occurs only inside a network of another view.
   private final NavigableMap<Prefix, String> table = new TreeMap<>(BY_ADDRESS);
 
@@ -55,6 +59,7 @@ final class NetworkTable {
             network -> elements.computeIfAbsent(network, _ -> new ArrayList<>()).add(element));
       }
     }
+    elements.keySet().forEach(network -> lengths.add(network.length()));
     elements.keySet().forEach(network -> table.put(network, firstMatch(network)));
     table
         .entrySet()
@@ -92,10 +97,10 @@ final class NetworkTable {
     return ZoneId.DEFAULT_VIEW;
   }
 
-  /// Returns the network, followed by all networks that contain it.
-  private static Stream<Prefix> upwards(Prefix network) {
-    return IntStream.iterate(network.length(), length -> length >= 0, length -> length - 1)
-        .mapToObj(length -> Prefix.around(network.address(), length));
+  /// Returns a listed network, followed by the networks that contain it and may be listed.
+  private Stream<Prefix> upwards(Prefix network) {
+    return lengths.headSet(network.length(), /* inclusive= */ true).descendingSet().stream()
+        .map(length -> Prefix.around(network.address(), length));
   }
 
   private String enclosingView(Prefix network) {
@@ -122,6 +127,7 @@ final class NetworkTable {
       table.remove(network);
     } else {
       table.put(network, name);
+      lengths.add(network.length());
     }
     var lists = matchLists();
     var result = new ArrayList<View>();

@@ -9,6 +9,7 @@ import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.ApiNames;
 import io.swarmdns.admin.http.Json;
 import io.swarmdns.admin.http.Route;
+import io.swarmdns.admin.rpc.WorkingMemory;
 import io.swarmdns.admin.view.ViewOrder;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.AdminPolicy;
@@ -173,13 +174,13 @@ final class ViewRoutes {
         .toList();
   }
 
-  private static void networks(ApiCall call) throws IOException {
+  private static void networks(ApiCall call) throws IOException, InterruptedException {
     var entries =
         table(call).entrySet().stream().map(entry -> json(entry.getKey(), entry.getValue()));
     call.reply(Json.object("networks", entries.toList()));
   }
 
-  private static void showNetwork(ApiCall call) throws IOException {
+  private static void showNetwork(ApiCall call) throws IOException, InterruptedException {
     var view = table(call).get(network(call));
     if (view == null) {
       throw new ApiException(404, "Not Found");
@@ -187,7 +188,8 @@ final class ViewRoutes {
     call.reply(json(network(call), view));
   }
 
-  private static Map<Prefix, String> table(ApiCall call) {
+  private static Map<Prefix, String> table(ApiCall call) throws InterruptedException {
+    call.awaitWorkingMemory(WorkingMemory::ofViews);
     return new NetworkTable(call.settings().views()).entries();
   }
 
