@@ -117,8 +117,8 @@ final class NodeFiller implements AutoCloseable {
       // The test has two keys of its own.
       case API_KEYS -> addApiKeys(100_000 - 2);
       case SETTINGS -> {
-        addTsigKeysAndGrants(10_000);
         addAdministratorsAndTokens(999);
+        addTsigKeysAndGrants(10_000);
         addViews(100, 1_000);
         addSteering(400, 8);
         addDrains();

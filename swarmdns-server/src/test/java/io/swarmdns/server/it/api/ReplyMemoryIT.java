@@ -80,6 +80,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass
 @MethodSource("dataSets")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init") // set by JUnit and by startNode()
 class ReplyMemoryIT {
   private static final boolean ALL = Boolean.getBoolean("replies.all");
   private static final int CLIENTS = 100;
