@@ -157,6 +157,7 @@ final class HistoryModel {
           RESERVED_ZONE,
           IGNORED_RECORDS,
           DELEGATION,
+          PENDING_SIGNING,
           LOST_GROUP,
           GRANT,
           SECONDARY,
