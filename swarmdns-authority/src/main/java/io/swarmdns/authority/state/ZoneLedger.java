@@ -12,6 +12,7 @@ import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.DigestSum;
 import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.Soa;
+import io.swarmdns.zone.store.UnsignedZonemd;
 import io.swarmdns.zone.store.VersionStamp;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.HashMap;
@@ -100,16 +101,23 @@ public final class ZoneLedger {
   private static HistoryRecord stepAfterUndelete(Tombstone left, HistoryRecord step) {
     var after = ZoneMessages.stamp(step.getAfter());
     return Optional.ofNullable(left.content())
-        .flatMap(version ->
-            Soa.change(version, after.serial())
-                .filter(change ->
-                    DigestSum.after(version.digest(), List.of(change)).equals(after.digest())))
-        .map(change ->
+        .flatMap(version -> serialChanges(version, after))
+        .map(changes ->
             step.toBuilder()
                 .setBefore(ZoneMessages.state(left.stamp()))
-                .setChanges(ZoneMessages.message(List.of(change)))
+                .setChanges(ZoneMessages.message(changes))
                 .build())
         .orElse(step);
+  }
+
+  /// Returns the change of the serial, with that of a recomputed ZONEMD digest, if no other change
+  /// is needed to reach `after`.
+  private static Optional<List<io.swarmdns.zone.store.RRsetChange>> serialChanges(
+      ZoneVersion version, VersionStamp after) {
+    return Soa.change(version, after.serial()).map(List::of).stream()
+        .flatMap(serial -> Stream.of(serial, UnsignedZonemd.completed(version, serial)))
+        .filter(changes -> DigestSum.after(version.digest(), changes).equals(after.digest()))
+        .findFirst();
   }
 
   /// Returns the history record for a zone that has moved here from another placement group. If the

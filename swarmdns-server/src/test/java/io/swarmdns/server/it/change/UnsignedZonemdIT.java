@@ -261,6 +261,7 @@ class UnsignedZonemdIT {
     var saved = Instant.now();
     cli.run("zone delete life.test --yes");
     cli.run("zone undelete life.test --wait live");
+    change(copy("life.test").verify(), "zone rollback life.test 1 --yes");
     change(copy("life.test").verify(), "record set life.test www A 192.0.2.3");
 
     var restore = "backup restore --zone life.test --yes --key " + home.resolve("owner.key");
