@@ -2,7 +2,6 @@ package io.swarmdns.admin.model;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-/// Tests which new zones the zone defaults and the catalog templates sign.
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+/// Tests which new zones the zone defaults and the catalog templates sign.
 @Tag("slow")
 class DefaultSigningTest extends SettingsFilesFixture {
   private static final String NS = " --ns ns.example.net";
