@@ -188,8 +188,14 @@ class ImportsTest {
       assertInstanceOf(EditOutcome.Rejected.class, outcome);
     }
     Poll.until("the upload is discarded", () -> node.state.uploadedBytes(request) == 0);
-    var snapshot = node.state.snapshot().orElseThrow();
-    snapshot.close();
+    // There is no snapshot while the entry that discards the upload is being applied.
+    Poll.until(
+        "a snapshot is possible",
+        () -> {
+          try (var snapshot = node.state.snapshot().orElse(null)) {
+            return snapshot != null;
+          }
+        });
   }
 
   @Test
