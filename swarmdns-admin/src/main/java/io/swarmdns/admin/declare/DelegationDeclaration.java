@@ -18,8 +18,7 @@ import java.util.function.Predicate;
 record DelegationDeclaration(ZoneDeclarations all, ZoneId id, DeclaredZone wanted) {
   void add() {
     var draft = all.draft;
-    var stored =
-        draft.before.get(Kind.DELEGATION, id).filter(it -> !it.getDelegation().getChildDeleted());
+    var stored = draft.before.get(Kind.DELEGATION, id).filter(DelegationSettings::isActive);
     if (wanted.hasDelegate() && !wanted.getDelegate()) {
       stored.ifPresent(draft::remove);
       return;

@@ -26,7 +26,9 @@ import io.swarmdns.proto.ManagedDelegation;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.system.Plural;
 import io.swarmdns.system.ShellCommand;
+import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.RRsetChange;
@@ -124,6 +126,7 @@ public record DelegationHandler(AdminContext context) {
       commit(group, child);
     }
     changes.forEach(change -> addLines(change, reply));
+    hiddenWarning(parent, update.hiddenNames()).ifPresent(reply::addWarnings);
     return reply.addAllWarnings(warnings(child, delegation)).build();
   }
 
@@ -218,6 +221,14 @@ public record DelegationHandler(AdminContext context) {
                         RecordTypes.name(change.type()),
                         RdataText.of(change.type(), rdata)))
             .toList();
+  }
+
+  private static Optional<String> hiddenWarning(ZoneId parent, List<DomainName> names) {
+    return names.stream()
+        .findFirst()
+        .map(first ->
+            "the child zone hides the records of %s in %s, such as %s; add those that you need to the child zone, and delete them from the parent zone"
+                .formatted(Plural.of(names.size(), "name"), parent, first));
   }
 
   private static List<String> warnings(ZoneId child, ManagedDelegation delegation) {

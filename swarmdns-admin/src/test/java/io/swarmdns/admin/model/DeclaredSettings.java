@@ -30,7 +30,7 @@ final class DeclaredSettings {
       TargetSpec state
       PrimarySource asked given member overridden
       FollowedCatalog removals_allowed
-      ManagedDelegation child child_deleted obstacle
+      ManagedDelegation child stage obstacle
       SignedZone by_default
       """;
 

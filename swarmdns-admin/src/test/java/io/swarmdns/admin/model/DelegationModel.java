@@ -46,6 +46,9 @@ final class DelegationModel {
   /// The parent zone of each child zone whose delegation is managed.
   final Map<String, String> parents = new TreeMap<>();
 
+  /// The former parent of each deleted zone whose delegation was managed.
+  final Map<String, String> formerParents = new TreeMap<>();
+
   final Set<Object> seen = new HashSet<>();
 
   /// For each marker, the clients that were ever allowed to read it.

@@ -89,8 +89,8 @@ final class DelegationRun implements AutoCloseable {
             run.attempt(
                 "zone rollback " + zone + " " + (run.model.info(zone).getSerial() - 1) + " --yes")),
     APPLY(1, DelegationRun::apply),
-    DELETE(1, DelegationRun::delete),
-    UNDELETE(2, (run, zone) -> run.attempt("zone undelete " + zone)),
+    DELETE(2, DelegationRun::delete),
+    UNDELETE(3, DelegationRun::undelete),
     BACK_UP(1, (run, _) -> run.backUp()),
     RESTORE_ZONE(1, DelegationRun::restoreZone),
     RESTORE_CLUSTER(1, (run, _) -> run.restoreCluster()),
@@ -131,7 +131,9 @@ final class DelegationRun implements AutoCloseable {
       var operation = step < 4 ? Operation.CREATE : pick(operations);
       boolean needsAbsentZone = operation == Operation.CREATE || operation == Operation.UNDELETE;
       var zones = ZONES.stream().filter(zone -> model.exists(zone) != needsAbsentZone).toList();
-      if (!needsAbsentZone && !model.parents.isEmpty() && oneIn(3)) {
+      if (operation == Operation.UNDELETE) {
+        zones = zones.stream().filter(model.formerParents::containsKey).toList();
+      } else if (!needsAbsentZone && !model.parents.isEmpty() && oneIn(3)) {
         zones = List.copyOf(model.parents.keySet());
       }
       if (!zones.isEmpty() && operation.action.run(this, pick(zones))) {
@@ -339,12 +341,33 @@ final class DelegationRun implements AutoCloseable {
     }
     cluster.settle("");
     model.parents.values().removeIf(zone::equals);
+    model.formerParents.values().removeIf(zone::equals);
     var parent = model.parents.remove(zone);
+    model.formerParents.compute(zone, (_, _) -> parent);
     if (parent != null && !model.hasLocks(parent)) {
       assertEquals(List.of(), model.records(parent, DelegationModel.origin(zone), "NS"));
       assertEquals(List.of(), model.records(parent, DelegationModel.origin(zone), "DS"));
     }
     return parent != null;
+  }
+
+  /// Returns whether a delegation has come back.
+  private boolean undelete(String zone) throws Exception {
+    var parent = model.formerParents.get(zone);
+    boolean wasRemoved =
+        parent != null && model.records(parent, DelegationModel.origin(zone), "NS").isEmpty();
+    if (!attempt("zone undelete " + zone) || parent == null) {
+      return false;
+    }
+    cluster.settle("");
+    boolean isBack = !model.info(zone).getDelegatedIn().isEmpty();
+    if (wasRemoved) {
+      assertEquals(model.isAllowed(parent, zone), isBack, "the delegation has come back");
+    }
+    if (isBack) {
+      model.parents.put(zone, parent);
+    }
+    return isBack;
   }
 
   private boolean backUp() throws IOException {
@@ -386,6 +409,7 @@ final class DelegationRun implements AutoCloseable {
     cluster.node("n1").node.cleanUp();
     model.parents.clear();
     model.parents.putAll(backup.parents);
+    model.formerParents.clear();
     cluster.settle("");
     backups.clear();
     return backUp();

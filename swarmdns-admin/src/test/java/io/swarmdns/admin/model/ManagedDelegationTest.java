@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.swarmdns.authority.placement.LostZoneNames;
+import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.ZoneFields;
 import java.util.List;
 import java.util.Optional;
@@ -129,6 +130,38 @@ class ManagedDelegationTest extends TimedChangesFixture {
   }
 
   @Test
+  void hiddenRecordsOfTheParentCauseAWarning() throws Exception {
+    ctl(0, "record set a.test app.team A 192.0.2.7");
+    ctl(0, "record set a.test ns.team A 192.0.2.8");
+    assertMentions(
+        ctl(0, "zone create team.a.test --ns ns=192.0.2.53 --delegate"),
+        "hides the records of 1 name in a.test., such as app.team.a.test.");
+    ctl(0, "record delete a.test app.team A");
+    assertFalse(ctl(0, "zone set team.a.test --delegate").contains("hides"));
+  }
+
+  @Test
+  void anUndeletionKeepsADelegationThatWasAddedMeanwhile() throws Exception {
+    createChild();
+    ctl(0, "zone delete team.a.test --yes");
+    assertEquals("", parentRecords());
+    ctl(0, "record set a.test team NS other.example.");
+    ctl(0, "zone undelete team.a.test");
+    assertEquals("team.a.test. NS other.example.", parentRecords());
+    assertEquals(List.of(), cluster.settings().all(Kind.DELEGATION));
+  }
+
+  @Test
+  void aNewZoneDoesNotInheritTheDelegationOfADeletedOne() throws Exception {
+    createChild();
+    ctl(0, "zone delete team.a.test --yes");
+    assertEquals("", parentRecords());
+    ctl(0, "zone create team.a.test --ns ns.example.");
+    assertEquals("", parentRecords());
+    assertEquals(List.of(), cluster.settings().all(Kind.DELEGATION));
+  }
+
+  @Test
   void onlyADeletionRemovesTheRecords() throws Exception {
     createChild();
     var records = parentRecords();
@@ -138,7 +171,7 @@ class ManagedDelegationTest extends TimedChangesFixture {
     assertEquals("", parentRecords());
 
     ctl(0, "zone undelete team.a.test");
-    ctl(0, "zone set team.a.test --delegate");
+    assertEquals(records, parentRecords());
     cluster.loseLastGroup();
     var node = cluster.holder().node;
     node.context

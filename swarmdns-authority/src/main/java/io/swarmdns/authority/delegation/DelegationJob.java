@@ -12,6 +12,7 @@ import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.Refusals;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.proto.ManagedDelegation;
+import io.swarmdns.proto.ManagedDelegation.Stage;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey;
@@ -141,8 +142,7 @@ public final class DelegationJob implements GroupEvents.Listener {
   /// The change depends on the signing state, so that a lagging leader cannot request old keys.
   private Optional<SettingsChange.Builder> childChange(
       Settings now, ZoneId child, GroupContext group) {
-    var setting =
-        now.get(Kind.DELEGATION, child).filter(it -> !it.getDelegation().getChildDeleted());
+    var setting = now.get(Kind.DELEGATION, child).filter(DelegationSettings::isActive);
     var side = setting.flatMap(_ -> children.held(child, group, now));
     if (side.isEmpty() || side.get().equals(setting.orElseThrow().getDelegation().getChild())) {
       return Optional.empty();
@@ -164,12 +164,35 @@ public final class DelegationJob implements GroupEvents.Listener {
       return JobScheduler.NEVER;
     }
     var delegation = setting.getDelegation();
-    var obstacle =
-        delegation.getChildDeleted() ? Optional.<String>empty() : obstacle(child, delegation);
-    if (obstacle.isPresent()) {
-      return record(setting, obstacle.get());
+    return switch (delegation.getStage()) {
+      case ACTIVE -> {
+        var obstacle = obstacle(child, delegation);
+        yield obstacle.isPresent() ? record(setting, obstacle.get()) : write(setting, group.get());
+      }
+      case REMOVING -> write(setting, group.get());
+      case RESUMING -> resume(setting);
+      case REMOVED, UNRECOGNIZED -> JobScheduler.NEVER;
+    };
+  }
+
+  /// The author of an undeletion needs no access to the parent zone, and so must not replace a
+  /// delegation that was added meanwhile.
+  private Duration resume(Setting setting) throws InterruptedException {
+    var child = DelegationSettings.child(setting);
+    var parent = ZoneId.parse(setting.getDelegation().getParent());
+    var side = rules.parents().sides().held(parent, child);
+    if (side.isEmpty() || context.locator().groupOf(child).isEmpty()) {
+      return RETRY;
     }
-    var update = new ParentUpdate(group.get(), child, delegation);
+    boolean isFree = !side.get().getDelegates() && rules.obstacle(parent, child).isEmpty();
+    var change =
+        isFree ? replacement(setting, next -> next.setStage(Stage.ACTIVE)) : removal(setting);
+    return changeIfCurrent(setting, Optional.of(change)) ? JobScheduler.NEVER : RETRY;
+  }
+
+  private Duration write(Setting setting, GroupContext group) throws InterruptedException {
+    var child = DelegationSettings.child(setting);
+    var update = new ParentUpdate(group, child, setting.getDelegation());
     var changes = update.changes();
     if (changes.isEmpty()) {
       return record(setting, "");
@@ -201,19 +224,34 @@ public final class DelegationJob implements GroupEvents.Listener {
   private Duration record(Setting setting, String obstacle) throws InterruptedException {
     var delegation = setting.getDelegation();
     Optional<SettingsChange.Builder> change;
-    if (obstacle.isEmpty() && delegation.getChildDeleted()) {
+    if (obstacle.isEmpty() && delegation.getStage() == Stage.REMOVING) {
+      // A new zone of the same name does not inherit the delegation.
+      boolean isReplaced = context.locator().groupOf(DelegationSettings.child(setting)).isPresent();
       change =
-          Optional.of(SettingsChange.newBuilder().addExpected(setting).addRemove(setting.getKey()));
+          Optional.of(
+              isReplaced
+                  ? removal(setting)
+                  : replacement(
+                      setting, next -> next.setStage(Stage.REMOVED).clearChild().clearObstacle()));
     } else if (obstacle.equals(delegation.getObstacle())) {
       change = Optional.empty();
     } else {
       change = Optional.of(replacement(setting, next -> next.setObstacle(obstacle)));
     }
-    // A concurrent change of the setting causes another run.
-    if (!change(now -> change.filter(_ -> setting.equals(now.byKey().get(setting.getKey()))))) {
+    if (!changeIfCurrent(setting, change)) {
       return RETRY;
     }
     return obstacle.isEmpty() ? RECHECK_INTERVAL : OBSTACLE_INTERVAL;
+  }
+
+  /// A concurrent change of the setting causes another run.
+  private boolean changeIfCurrent(Setting setting, Optional<SettingsChange.Builder> change)
+      throws InterruptedException {
+    return change(now -> change.filter(_ -> setting.equals(now.byKey().get(setting.getKey()))));
+  }
+
+  private static SettingsChange.Builder removal(Setting setting) {
+    return SettingsChange.newBuilder().addExpected(setting).addRemove(setting.getKey());
   }
 
   private static SettingsChange.Builder replacement(

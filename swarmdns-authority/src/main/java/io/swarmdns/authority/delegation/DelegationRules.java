@@ -60,7 +60,7 @@ public record DelegationRules(ParentZones parents) {
     var parent = ZoneId.parse(delegation.getParent());
     return Optional.of(delegation.getObstacle())
         .filter(obstacle -> !obstacle.isEmpty())
-        .or(() -> obstacle(parent, child).filter(_ -> !delegation.getChildDeleted()))
+        .or(() -> obstacle(parent, child).filter(_ -> DelegationSettings.isActive(setting)))
         .map(obstacle ->
             new Problem(
                     ProblemKind.DELEGATION_BLOCKED,

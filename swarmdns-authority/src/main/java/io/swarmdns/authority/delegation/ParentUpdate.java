@@ -8,10 +8,12 @@ import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.Submissions;
 import io.swarmdns.proto.HistoryRecord.Source;
 import io.swarmdns.proto.ManagedDelegation;
+import io.swarmdns.proto.ManagedDelegation.Stage;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.system.ShellCommand;
+import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
@@ -24,11 +26,13 @@ import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.RecordTypes;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 
 /// Makes a parent zone's records match one managed delegation. Blocks.
 ///
@@ -37,21 +41,57 @@ public record ParentUpdate(GroupContext group, ZoneId child, ManagedDelegation d
   static final String AUTHOR = "delegation";
   private static final List<Integer> ADDRESS_TYPES = List.of(RrType.A, RrType.AAAA);
 
+  private static final List<Integer> DELEGATION_TYPES =
+      List.of(RrType.NS, RrType.DS, RrType.NSEC, RrType.RRSIG);
+
   private ZoneId parent() {
     return ZoneId.parse(delegation.getParent());
+  }
+
+  private boolean isRemoval() {
+    return delegation.getStage() == Stage.REMOVING;
+  }
+
+  /// Returns the parent zone's names at or below the child zone that have other data than a
+  /// delegation needs.
+  public List<DomainName> hiddenNames() {
+    var names = new ArrayList<DomainName>();
+    try (var lease = lease()) {
+      var zone = lease.get();
+      var hasher = group.store().hasher();
+      var lookup = new OwnerLookup(hasher);
+      var hosts = wanted(zone, lookup).stream().map(RRsetChange::owner).collect(Collectors.toSet());
+      new OwnerLookup(hasher)
+          .forEachAtOrBelow(
+              zone,
+              child.origin(),
+              name -> {
+                var types = new HashSet<>(DerivedData.rrsets(zone, name, lookup).keySet());
+                types.removeAll(DELEGATION_TYPES);
+                if (hosts.contains(name) && !name.equals(child.origin())) {
+                  types.removeAll(ADDRESS_TYPES);
+                }
+                if (!types.isEmpty()) {
+                  names.add(name);
+                }
+              });
+    }
+    return names;
+  }
+
+  private Lease<ZoneVersion> lease() {
+    return group
+        .store()
+        .lease(parent())
+        .orElseThrow(() ->
+            new IllegalStateException("zone " + parent() + " has just been moved or deleted"));
   }
 
   /// Returns the changes that the parent zone needs.
   ///
   /// @throws IllegalStateException if the group does not have the parent zone
   public List<RRsetChange> changes() {
-    try (var lease =
-        group
-            .store()
-            .lease(parent())
-            .orElseThrow(() ->
-                new IllegalStateException(
-                    "zone " + parent() + " has just been moved or deleted"))) {
+    try (var lease = lease()) {
       var zone = lease.get();
       var lookup = new OwnerLookup(group.store().hasher());
       var changes = new ArrayList<RRsetChange>();
@@ -71,7 +111,7 @@ public record ParentUpdate(GroupContext group, ZoneId child, ManagedDelegation d
   private List<RRsetChange> wanted(ZoneVersion zone, OwnerLookup lookup) {
     var cut = child.origin();
     var wanted = new ArrayList<RRsetChange>();
-    if (delegation.getChildDeleted()) {
+    if (isRemoval()) {
       wanted.add(new RRsetChange(cut, RrType.NS, null, null));
       wanted.add(new RRsetChange(cut, RrType.DS, null, null));
     } else {
@@ -143,7 +183,7 @@ public record ParentUpdate(GroupContext group, ZoneId child, ManagedDelegation d
   }
 
   private SubmitRequest request(List<RRsetChange> changes, RandomGenerator random) {
-    var comment = (delegation.getChildDeleted() ? "deletion of " : "delegation of ") + child;
+    var comment = (isRemoval() ? "deletion of " : "delegation of ") + child;
     return Submissions.request(AUTHOR, comment, parent(), ZoneEdit.newBuilder(), random)
         .setSource(Source.DELEGATION)
         .addAllTimedStep(ZoneMessages.message(changes).getChangesList())

@@ -1,6 +1,7 @@
 package io.swarmdns.authority.settings;
 
 import io.swarmdns.proto.ManagedDelegation;
+import io.swarmdns.proto.ManagedDelegation.Stage;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -38,8 +39,27 @@ public record DelegationSettings(Settings settings) {
   public Optional<ManagedDelegation> of(ZoneId child) {
     return settings
         .get(Kind.DELEGATION, child)
-        .map(Setting::getDelegation)
-        .filter(delegation -> !delegation.getChildDeleted());
+        .filter(DelegationSettings::isActive)
+        .map(Setting::getDelegation);
+  }
+
+  public static boolean isActive(Setting setting) {
+    return setting.getDelegation().getStage() == Stage.ACTIVE;
+  }
+
+  /// Adds the step from one stage to the next, if the setting is in the former.
+  public void advance(ZoneId child, Stage from, Stage to, SettingsChange.Builder change) {
+    settings
+        .get(Kind.DELEGATION, child)
+        .filter(setting -> setting.getDelegation().getStage() == from)
+        .ifPresent(setting ->
+            change
+                .addExpected(setting)
+                .addSetBuilder()
+                .mergeFrom(setting)
+                .clearRetainedSinceMillis()
+                .getDelegationBuilder()
+                .setStage(to));
   }
 
   /// Returns the settings that name a parent zone, including those of deleted child zones.
@@ -91,7 +111,9 @@ public record DelegationSettings(Settings settings) {
   }
 
   private boolean reveals(Setting setting) {
-    return reveals(ZoneId.parse(setting.getDelegation().getParent()), child(setting));
+    var delegation = setting.getDelegation();
+    boolean hasRecords = isActive(setting) || delegation.getStage() == Stage.REMOVING;
+    return hasRecords && reveals(ZoneId.parse(delegation.getParent()), child(setting));
   }
 
   /// A restore can combine old delegations with newer privacy, which must not block other changes.

@@ -148,7 +148,7 @@ final class SettingExports {
   }
 
   static void delegation(Setting setting, Declarations.Builder to) {
-    if (!setting.getDelegation().getChildDeleted()) {
+    if (DelegationSettings.isActive(setting)) {
       zone(setting, to).setDelegate(true);
     }
   }

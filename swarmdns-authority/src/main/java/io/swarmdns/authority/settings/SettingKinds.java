@@ -180,8 +180,6 @@ public final class SettingKinds {
                   called("zone"),
                   _ -> AccessRole.RESTRICTS,
                   AccessWidening.NEVER);
-      // The setting of a deleted zone stays until its records have been removed from the parent
-      // zone.
       case DELEGATION ->
           new SettingKind(Restore.AS_SAVED, FeatureLevel.DELEGATIONS)
               .named(SettingKinds::isZone)

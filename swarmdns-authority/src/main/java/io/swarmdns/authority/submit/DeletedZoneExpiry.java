@@ -7,6 +7,7 @@ import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.DeletedZone;
 import io.swarmdns.authority.state.DeletedZoneStore;
 import io.swarmdns.authority.state.GroupContents;
+import io.swarmdns.proto.ManagedDelegation;
 import io.swarmdns.proto.Role;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -24,7 +25,7 @@ import java.util.Set;
 public record DeletedZoneExpiry(RetentionTime time, TrustedTime now) {
   /// The kinds of the settings that are retained for deleted zones.
   public static final Set<Kind> KINDS =
-      Set.of(Kind.DELETED_ZONE_KEYS, Kind.POOL, Kind.STEERING_POLICY);
+      Set.of(Kind.DELETED_ZONE_KEYS, Kind.POOL, Kind.STEERING_POLICY, Kind.DELEGATION);
 
   /// Returns the deleted zones of a placement group that can no longer be undeleted.
   public List<DeletedZone> zones(GroupContents group) {
@@ -114,6 +115,7 @@ public record DeletedZoneExpiry(RetentionTime time, TrustedTime now) {
 
   private static boolean isRetained(Setting setting) {
     return setting.getKey().getKind() == Kind.DELETED_ZONE_KEYS
+        || setting.getDelegation().getStage() == ManagedDelegation.Stage.REMOVED
         || setting.getSteering().getLifetime() == SteeringSetting.Lifetime.ZONE_DELETED;
   }
 

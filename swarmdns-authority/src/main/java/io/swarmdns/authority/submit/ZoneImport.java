@@ -207,9 +207,15 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
         job.header().getRestoreKeys()
             ? names.lifetimes().restoreSteering(edit.getAuthor(), job.zone())
             : Optional.<Refused>empty();
-    return refused.isPresent()
-        ? new EditOutcome.Rejected(refused.get())
-        : send(job, edit, loaded.version());
+    if (refused.isPresent()) {
+      return new EditOutcome.Rejected(refused.get());
+    }
+    var outcome = send(job, edit, loaded.version());
+    if (job.header().getRestoreKeys() && outcome instanceof EditOutcome.Committed) {
+      // After a failure, the zone is not delegated, which is reported as for any other zone.
+      var _ = names.lifetimes().restoreDelegation(edit.getAuthor(), job.zone());
+    }
+    return outcome;
   }
 
   private EditOutcome change(

@@ -7,6 +7,7 @@ import io.swarmdns.authority.settings.SettingKind;
 import io.swarmdns.authority.settings.SettingKinds;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.settings.SteeringSettings;
+import io.swarmdns.proto.ManagedDelegation.Stage;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -80,6 +81,21 @@ public record ZoneLifetimes(GroupContext rootGroup, SettingsWriter settings) {
         now -> ifNeeded(advance(now, zone, Lifetime.ZONE_DELETED, Lifetime.ZONE_EXISTS)));
   }
 
+  /// Brings back the managed delegation of a zone that has just been restored. Returns the reason
+  /// for a failure.
+  Optional<Refused> restoreDelegation(String author, ZoneId zone) throws InterruptedException {
+    return change(
+        author,
+        zone,
+        now -> {
+          var change = SettingsChange.newBuilder();
+          var delegations = new DelegationSettings(now);
+          delegations.advance(zone, Stage.REMOVING, Stage.ACTIVE, change);
+          delegations.advance(zone, Stage.REMOVED, Stage.RESUMING, change);
+          return ifNeeded(change);
+        });
+  }
+
   /// Adapts the settings of a name to whether its zone exists. Idempotent. Returns the reason for a
   /// failure.
   Optional<Refused> reconcile(String author, ZoneId zone) throws InterruptedException {
@@ -103,6 +119,9 @@ public record ZoneLifetimes(GroupContext rootGroup, SettingsWriter settings) {
     // The creation can still fail while the name is only reserved.
     if (now.placedZone(zone).getMaker().isEmpty()) {
       remove(now, zone, SettingKind.Lifetime.UNTIL_CREATED, change);
+      now.get(Kind.DELEGATION, zone)
+          .filter(setting -> setting.getDelegation().getStage() == Stage.REMOVED)
+          .ifPresent(setting -> change.addExpected(setting).addRemove(setting.getKey()));
     }
 
     new SteeringSettings(now)
@@ -175,16 +194,10 @@ public record ZoneLifetimes(GroupContext rootGroup, SettingsWriter settings) {
 
   /// Ends the managed delegations in a deleted zone, and has its own removed from its parent zone.
   private static void endDelegations(Settings now, ZoneId zone, SettingsChange.Builder change) {
-    new DelegationSettings(now).in(zone).forEach(setting -> change.addRemove(setting.getKey()));
-    now.get(Kind.DELEGATION, zone)
-        .filter(setting -> !setting.getDelegation().getChildDeleted())
-        .ifPresent(setting ->
-            change
-                .addExpected(setting)
-                .addSetBuilder()
-                .mergeFrom(setting)
-                .getDelegationBuilder()
-                .setChildDeleted(true));
+    var delegations = new DelegationSettings(now);
+    delegations.in(zone).forEach(setting -> change.addRemove(setting.getKey()));
+    delegations.advance(zone, Stage.ACTIVE, Stage.REMOVING, change);
+    delegations.advance(zone, Stage.RESUMING, Stage.REMOVED, change);
   }
 
   private Optional<Refused> change(

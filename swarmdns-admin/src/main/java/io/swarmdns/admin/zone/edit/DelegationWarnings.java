@@ -1,5 +1,6 @@
 package io.swarmdns.admin.zone.edit;
 
+import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.settings.DelegationSettings;
@@ -7,6 +8,7 @@ import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.ImportHeader;
+import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.system.Plural;
 import io.swarmdns.system.ShellCommand;
@@ -27,9 +29,9 @@ final class DelegationWarnings {
         .of(zone)
         .ifPresent(delegation ->
             warnings.add(
-                "the deletion also removes the NS, glue and DS records of %s from its parent zone, and an undeletion does not bring them back; to keep them, first run: %s"
+                "the deletion also removes the NS, glue and DS records of %s from its parent zone, until the zone is undeleted; to keep them, first run: %s"
                     .formatted(zone, ShellCommand.of("swarmctl zone set", zone, "--no-delegate"))));
-    int children = delegations.in(zone).size();
+    long children = delegations.in(zone).stream().filter(DelegationSettings::isActive).count();
     if (children > 0) {
       warnings.add(
           "the deletion ends %s in %s, which an undeletion brings back only as ordinary records"
@@ -38,9 +40,12 @@ final class DelegationWarnings {
     return warnings;
   }
 
-  /// Selects the warnings about a zone that remain after the client has delegated it, if it will.
-  static Predicate<Problem> remaining(ImportHeader header) {
-    return header.getPlannedDelegationsOrDefault(header.getOrigin(), false)
+  /// Selects the warnings about a zone that remain once its planned or restored delegation exists.
+  static Predicate<Problem> remaining(ImportHeader header, Settings settings) {
+    boolean isRestored =
+        header.getRestoreKeys()
+            && settings.get(Kind.DELEGATION, Arguments.zone(header)).isPresent();
+    return isRestored || header.getPlannedDelegationsOrDefault(header.getOrigin(), false)
         ? DelegationWarnings::remains
         : _ -> true;
   }

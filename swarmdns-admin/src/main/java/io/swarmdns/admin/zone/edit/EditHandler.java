@@ -159,7 +159,10 @@ public record EditHandler(
   /// Returns the warnings about a zone that was just created or imported. Blocks.
   public List<String> warningsAfter(EditOutcome outcome, ImportHeader header)
       throws InterruptedException {
-    return warningsAfter(outcome, Arguments.zone(header), DelegationWarnings.remaining(header));
+    return warningsAfter(
+        outcome,
+        Arguments.zone(header),
+        DelegationWarnings.remaining(header, context.clusterSettings()));
   }
 
   private List<String> warningsAfter(EditOutcome outcome, ZoneId zone, Predicate<Problem> remains)

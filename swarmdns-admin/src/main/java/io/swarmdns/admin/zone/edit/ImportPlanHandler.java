@@ -159,7 +159,10 @@ public record ImportPlanHandler(EditHandler edits) {
           plan.addInheritance();
           var judge = new PlanJudge(edits, actor, author, plan, input);
           if (!header.getInPlan()) {
-            judge.addWholeZoneWarnings(summary, stored, DelegationWarnings.remaining(header));
+            judge.addWholeZoneWarnings(
+                summary,
+                stored,
+                DelegationWarnings.remaining(header, edits.context().clusterSettings()));
           }
           judge.addTo(summary, header.getPlannedGuards());
         }

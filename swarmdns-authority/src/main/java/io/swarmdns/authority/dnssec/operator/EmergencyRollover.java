@@ -44,7 +44,8 @@ final class EmergencyRollover {
   private static boolean wasReplacedEarly(Settings cluster, SignedZone signed, SigningKey old) {
     long ttlMillis = 1_000L * SigningPolicyValues.keyTtlSeconds(cluster.signingPolicy(signed));
     for (var next : signed.getKeysList()) {
-      // A lagging server restarts the old key's timer, and a new DS record restarts the new key's timer.
+      // A lagging server restarts the old key's timer, and a new DS record restarts the new key's
+      // timer.
       long takeover = Math.min(old.getEntry().getSinceMillis(), next.getEntry().getSinceMillis());
       if (ZoneKeys.needsDs(next)
           && next.getCreatedMillis() > old.getCreatedMillis()
