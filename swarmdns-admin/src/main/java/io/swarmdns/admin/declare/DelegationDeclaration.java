@@ -24,9 +24,8 @@ record DelegationDeclaration(ZoneDeclarations all, ZoneId id, DeclaredZone wante
       return;
     }
     var storedParent = stored.map(it -> ZoneId.parse(it.getDelegation().getParent()));
-    // A delegation that has lost its parent zone is a problem, but must not make its export
-    // invalid.
-    var parent = wanted.getDelegate() ? plannedParent().or(() -> storedParent) : storedParent;
+    // A delegation whose parent has changed is a problem, but must not make its export invalid.
+    var parent = wanted.getDelegate() ? storedParent.or(this::plannedParent) : storedParent;
     if (wanted.getDelegate() && parent.isEmpty()) {
       throw invalid("delegate requires a parent zone in this cluster");
     }

@@ -80,7 +80,11 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
   public ZoneSigning endSigning(Actor actor, EndSigningRequest request)
       throws InterruptedException {
     var zone = actor.requireZone(request.getOrigin());
-    return showIfSigned(zone, zones.unsign(actor.author(), zone, request.getAtOnce()));
+    boolean awaitsKeys = context.clusterSettings().get(Kind.PENDING_SIGNING, zone).isPresent();
+    boolean isSigned = zones.unsign(actor.author(), zone, request.getAtOnce());
+    return awaitsKeys && !isSigned
+        ? ZoneSigning.newBuilder().setOrigin(zone.toString()).build()
+        : showIfSigned(zone, isSigned);
   }
 
   public ZoneSigning rollKeys(Actor actor, RollKeysRequest request) throws InterruptedException {

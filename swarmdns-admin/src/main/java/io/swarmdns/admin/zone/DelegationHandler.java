@@ -31,6 +31,7 @@ import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.text.RdataText;
@@ -94,6 +95,13 @@ public record DelegationHandler(AdminContext context) {
                     child,
                     "it has no parent zone in this cluster; add its NS records at the registrar, or at the operator of the parent zone"));
     requireParent(actor, parent);
+    var former =
+        new DelegationSettings(context.clusterSettings())
+            .of(child)
+            .map(ManagedDelegation::getParent);
+    if (former.isPresent() && !former.get().equals(parent.toString())) {
+      throw refusal(child, DelegationRules.newParent(parent, child));
+    }
     var obstacle = new DelegationRules(parents).obstacle(parent, child);
     if (obstacle.isPresent()) {
       throw refusal(child, obstacle.get());
@@ -122,10 +130,12 @@ public record DelegationHandler(AdminContext context) {
     }
     reply.setChanged(!isManagedIn(context.clusterSettings(), child, parent));
     if (!request.getDryRun()) {
-      store(actor, child, delegation);
+      store(actor, child, delegation, replacedDsTtlSeconds(changes));
       commit(group, child);
     }
-    changes.forEach(change -> addLines(change, reply));
+    changes.stream()
+        .filter(change -> !NoteKind.isNote(change.type()))
+        .forEach(change -> addLines(change, reply));
     hiddenWarning(parent, update.hiddenNames()).ifPresent(reply::addWarnings);
     return reply.addAllWarnings(warnings(child, delegation)).build();
   }
@@ -160,7 +170,8 @@ public record DelegationHandler(AdminContext context) {
         .isPresent();
   }
 
-  private void store(Actor actor, ZoneId child, ManagedDelegation delegation)
+  private void store(
+      Actor actor, ZoneId child, ManagedDelegation delegation, int replacedDsTtlSeconds)
       throws InterruptedException {
     var parent = ZoneId.parse(delegation.getParent());
     context.changeIfNeeded(
@@ -168,15 +179,38 @@ public record DelegationHandler(AdminContext context) {
         now -> {
           requireExisting(child);
           requireExisting(parent);
-          return isManagedIn(now, child, parent)
-              ? Optional.empty()
-              : Optional.of(
-                  SettingsChanges.put(
-                      now,
-                      Setting.newBuilder()
-                          .setKey(DelegationSettings.key(child))
-                          .setDelegation(delegation)));
+          if (isManagedIn(now, child, parent)) {
+            return Optional.empty();
+          }
+          var change =
+              SettingsChanges.put(
+                  now,
+                  Setting.newBuilder()
+                      .setKey(DelegationSettings.key(child))
+                      .setDelegation(delegation));
+          // Resolvers may cache the replaced DS RRset, which no lookup will find any more.
+          now.get(Kind.SIGNED_ZONE, child)
+              .filter(keys -> keys.getSignedZone().getParentTtlSeconds() < replacedDsTtlSeconds)
+              .ifPresent(keys ->
+                  change
+                      .addExpected(keys)
+                      .addSetBuilder()
+                      .mergeFrom(keys)
+                      .getSignedZoneBuilder()
+                      .setParentTtlSeconds(replacedDsTtlSeconds));
+          return Optional.of(change);
         });
+  }
+
+  /// Returns 0 if the changes replace no DS RRset.
+  private static int replacedDsTtlSeconds(List<RRsetChange> changes) {
+    for (var change : changes) {
+      var before = change.before();
+      if (change.type() == RrType.DS && before != null) {
+        return before.ttlSeconds();
+      }
+    }
+    return 0;
   }
 
   /// Applies the stored setting, which the child's leader may already have updated.
@@ -240,7 +274,7 @@ public record DelegationHandler(AdminContext context) {
         side.getEndangeredCount() > 0
             ? "the first DS record is withheld, because validating resolvers would then reject other zones; see "
                 + ShellCommand.of("swarmctl dnssec status", child)
-            : "the DS records of %s stay as they are, because its keys are managed manually or by another signer"
+            : "the DS records of %s stay as they are, because its keys are managed manually, or another signer may need some of the records"
                 .formatted(child));
   }
 

@@ -208,7 +208,11 @@ final class DelegationRun implements AutoCloseable {
       noteDelegation(child);
       return true;
     }
-    var parent = model.enclosing(child).filter(zone -> model.isAllowed(zone, child));
+    var parent =
+        model
+            .enclosing(child)
+            .filter(zone -> model.isAllowed(zone, child))
+            .filter(zone -> zone.equals(model.parents.getOrDefault(child, zone)));
     assertTrue(parent.isEmpty() || model.hasLocks(parent.get()), "the refusal has no reason");
     return false;
   }
@@ -344,7 +348,8 @@ final class DelegationRun implements AutoCloseable {
     model.formerParents.values().removeIf(zone::equals);
     var parent = model.parents.remove(zone);
     model.formerParents.compute(zone, (_, _) -> parent);
-    if (parent != null && !model.hasLocks(parent)) {
+    // An overlay inherits the delegation of its base zone again.
+    if (parent != null && !model.hasLocks(parent) && !parent.equals(OVERLAY)) {
       assertEquals(List.of(), model.records(parent, DelegationModel.origin(zone), "NS"));
       assertEquals(List.of(), model.records(parent, DelegationModel.origin(zone), "DS"));
     }

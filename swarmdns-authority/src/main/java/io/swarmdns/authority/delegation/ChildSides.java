@@ -15,6 +15,7 @@ import io.swarmdns.proto.ZoneCutsGrpc;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.sign.KeyData;
 import io.swarmdns.zone.store.DerivedData;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.Placeholders;
@@ -98,6 +99,12 @@ public record ChildSides(ParentZones parents) {
       side.addRrsets(rrset(zone.origin(), RrType.DS, null));
       return;
     }
+    // RFC 8901 lets signers exchange only their ZSKs, so the other signer's DS record is unknown.
+    if (keys.getForeignKeysCount() > 0
+        && keys.getForeignKeysList().stream()
+            .noneMatch(key -> KeyData.isEntryPoint(key.toByteArray()))) {
+      return;
+    }
     var records = new KnownDs(zone.id(), keys).required();
     if (records.isEmpty()) {
       // Until this cluster's first key is ready, the DS records of another signer stay.
@@ -127,13 +134,14 @@ public record ChildSides(ParentZones parents) {
   }
 
   /// Returns the zones that validating resolvers would reject once the child zone has a DS record:
-  /// its twins in views, which lack its signatures, and the zones that it fails to delegate.
+  /// its twins in views that lack a DS RRset of their own, and the zones that it fails to delegate.
   private Stream<ZoneId> endangered(ZoneId child, GroupContext group, Settings now) {
     var twins =
         now.views().stream()
             .map(view -> new ZoneId(child.origin(), view.getName()))
             .filter(twin -> child.isInDefaultView() && parents.sides().locator().isKnown(twin))
-            .filter(twin -> !group.state().isOverlay(twin));
+            .filter(twin ->
+                !group.state().isOverlay(twin) && !new DelegationSettings(now).maintainsDs(twin));
     return Stream.concat(twins, parents.undelegatedChildren(child));
   }
 }

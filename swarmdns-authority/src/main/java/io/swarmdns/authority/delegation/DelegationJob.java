@@ -105,7 +105,8 @@ public final class DelegationJob implements GroupEvents.Listener {
       int group, ZoneId zone, @Nullable ZoneVersion before, @Nullable ZoneVersion after) {
     if (context.events().leads(group)) {
       scheduleChild(zone);
-      if (before == null) {
+      // An overlay can lose its override marks without a change of its records.
+      if (before == null || before.isOverlay()) {
         scheduleParent(zone);
       }
     }

@@ -26,9 +26,7 @@ public record DelegationRules(ParentZones parents) {
     if (!closest.equals(Optional.of(parent))) {
       return Optional.of(
           closest
-              .map(zone ->
-                  "the parent zone is now %s; run %s"
-                      .formatted(zone, ShellCommand.of("swarmctl zone set", child, "--delegate")))
+              .map(zone -> newParent(zone, child))
               .orElse("the zone has no parent zone in this cluster"));
     }
     if (parents.reveals(parent, child)) {
@@ -36,10 +34,24 @@ public record DelegationRules(ParentZones parents) {
           "the records would reveal the zone to clients that can query only %s; delegate it in a private parent zone of the same view, such as an overlay"
               .formatted(parent));
     }
-    if (parents.sides().held(parent, child).filter(ParentSide::getBelowCut).isPresent()) {
+    var side = parents.sides().held(parent, child).orElse(ParentSide.getDefaultInstance());
+    if (side.getBelowCut()) {
       return Optional.of(parent + " delegates a name above the zone to other servers");
     }
+    boolean isSignedHere =
+        Stream.of(parent, ZoneId.of(parent.origin()))
+            .anyMatch(zone -> settings().zoneKeys(zone).isPresent());
+    if (side.getSigned() && !isSignedHere) {
+      return Optional.of(parent + " is signed elsewhere, and cannot be changed here");
+    }
     return readOnlyReason(parent);
+  }
+
+  /// Records that stay in the former parent zone would become outdated, and could reveal the zone
+  /// later.
+  public static String newParent(ZoneId parent, ZoneId child) {
+    return "the parent zone is now %s; run %s, delete the NS, glue and DS records from the former parent zone, and delegate the zone again"
+        .formatted(parent, ShellCommand.of("swarmctl zone set", child, "--no-delegate"));
   }
 
   private Optional<String> readOnlyReason(ZoneId parent) {

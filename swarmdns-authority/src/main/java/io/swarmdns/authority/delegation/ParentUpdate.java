@@ -20,9 +20,12 @@ import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.DerivedData;
 import io.swarmdns.zone.store.NodeNames;
 import io.swarmdns.zone.store.NodeRRsets;
+import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.OverlayRules;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.OwnerNode;
 import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.UpdatedRRsets;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.RecordTypes;
 import java.util.ArrayList;
@@ -33,6 +36,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Makes a parent zone's records match one managed delegation. Blocks.
 ///
@@ -60,7 +64,10 @@ public record ParentUpdate(GroupContext group, ZoneId child, ManagedDelegation d
       var zone = lease.get();
       var hasher = group.store().hasher();
       var lookup = new OwnerLookup(hasher);
-      var hosts = wanted(zone, lookup).stream().map(RRsetChange::owner).collect(Collectors.toSet());
+      var hosts =
+          Stream.concat(wanted().stream(), obsolete(zone, lookup).stream())
+              .map(RRsetChange::owner)
+              .collect(Collectors.toSet());
       new OwnerLookup(hasher)
           .forEachAtOrBelow(
               zone,
@@ -95,32 +102,51 @@ public record ParentUpdate(GroupContext group, ZoneId child, ManagedDelegation d
       var zone = lease.get();
       var lookup = new OwnerLookup(group.store().hasher());
       var changes = new ArrayList<RRsetChange>();
-      for (var wanted : wanted(zone, lookup)) {
-        var before = DerivedData.rrsets(zone, wanted.owner(), lookup).get(wanted.type());
-        var after = wanted.after();
-        if (before == null
-            ? after != null
-            : after == null || !before.isSame(wanted.type(), after)) {
-          changes.add(new RRsetChange(wanted.owner(), wanted.type(), before, after));
+      for (var wanted : wanted()) {
+        addChange(zone, wanted, lookup, changes);
+        // An inherited RRset, even an absent one, would follow the base zone instead of the child
+        // zone.
+        if (OverlayRules.isInherited(zone, wanted.owner(), wanted.type())) {
+          changes.add(OverlayRules.overriding(zone, wanted.owner(), wanted.type()));
+        }
+      }
+      for (var obsolete : obsolete(zone, lookup)) {
+        if (!zone.isOverlay()) {
+          addChange(zone, obsolete, lookup, changes);
+        } else if (!OverlayRules.isInherited(zone, obsolete.owner(), obsolete.type())) {
+          var mark = OverlayRules.overriding(zone, obsolete.owner(), obsolete.type());
+          changes.add(new RRsetChange(mark.owner(), mark.type(), mark.before(), null));
         }
       }
       return changes;
     }
   }
 
-  private List<RRsetChange> wanted(ZoneVersion zone, OwnerLookup lookup) {
+  private static void addChange(
+      ZoneVersion zone, RRsetChange wanted, OwnerLookup lookup, List<RRsetChange> changes) {
+    var before = DerivedData.rrsets(zone, wanted.owner(), lookup).get(wanted.type());
+    var after = wanted.after();
+    if (before == null ? after != null : after == null || !before.isSame(wanted.type(), after)) {
+      changes.add(new RRsetChange(wanted.owner(), wanted.type(), before, after));
+    }
+  }
+
+  private List<RRsetChange> wanted() {
+    return isRemoval() ? List.of() : ZoneMessages.changes(delegation.getChild().getRrsetsList());
+  }
+
+  /// Returns the RRsets that no longer belong to the delegation. An overlay inherits them again.
+  private List<RRsetChange> obsolete(ZoneVersion zone, OwnerLookup lookup) {
     var cut = child.origin();
-    var wanted = new ArrayList<RRsetChange>();
+    var obsolete = new ArrayList<RRsetChange>();
     if (isRemoval()) {
-      wanted.add(new RRsetChange(cut, RrType.NS, null, null));
-      wanted.add(new RRsetChange(cut, RrType.DS, null, null));
-    } else {
-      wanted.addAll(ZoneMessages.changes(delegation.getChild().getRrsetsList()));
+      obsolete.add(new RRsetChange(cut, RrType.NS, null, null));
+      obsolete.add(new RRsetChange(cut, RrType.DS, null, null));
     }
     var former =
         new TreeSet<>(
             ManagedRRsets.hostsInside(cut, DerivedData.rrsets(zone, cut, lookup).get(RrType.NS)));
-    wanted.stream()
+    wanted().stream()
         .filter(rrset -> rrset.type() == RrType.NS)
         .flatMap(rrset -> ManagedRRsets.hosts(rrset.after()))
         .forEach(former::remove);
@@ -128,9 +154,9 @@ public record ParentUpdate(GroupContext group, ZoneId child, ManagedDelegation d
       removeHostsInUse(former, zone);
     }
     for (var host : former) {
-      ADDRESS_TYPES.forEach(type -> wanted.add(new RRsetChange(host, type, null, null)));
+      ADDRESS_TYPES.forEach(type -> obsolete.add(new RRsetChange(host, type, null, null)));
     }
-    return wanted;
+    return obsolete;
   }
 
   /// The parent zone itself, or another child zone, may still need the glue. Reads the whole zone.
@@ -158,6 +184,7 @@ public record ParentUpdate(GroupContext group, ZoneId child, ManagedDelegation d
   private Optional<Refused> lockRejection(List<RRsetChange> changes) {
     var protection = Protection.of(group.state().clusterSettings(), parent());
     return changes.stream()
+        .map(change -> new UpdatedRRsets.Key(change.owner(), NoteKind.recordType(change.type())))
         .filter(change -> protection.isLocked(change.owner(), change.type()))
         .findFirst()
         .map(change ->

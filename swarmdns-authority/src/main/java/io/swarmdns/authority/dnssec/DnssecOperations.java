@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.swarmdns.authority.dnssec.keys.HsmZoneKeys;
 import io.swarmdns.authority.dnssec.keys.ZoneKeys;
 import io.swarmdns.authority.settings.DefaultSigning;
+import io.swarmdns.authority.settings.DelegationSettings;
 import io.swarmdns.authority.settings.DeletedZoneKeys;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
@@ -77,7 +78,7 @@ public record DnssecOperations(SettingsWriter settings, ZoneKeyGenerator keys) {
                   : requireSafe(
                       zone,
                       SignedZone.getDefaultInstance(),
-                      keys.importKeys(zone, policy, imported.get(), seal));
+                      adopted(now, zone, keys.importKeys(zone, policy, imported.get(), seal)));
           return Optional.of(
               change.addSet(
                   Setting.newBuilder().setKey(key).setSignedZone(withNsec3(signed, nsec3))));
@@ -137,7 +138,15 @@ public record DnssecOperations(SettingsWriter settings, ZoneKeyGenerator keys) {
             new DeletedZoneKeys(now, zone)
                 .retained()
                 .map(retained ->
-                    DeletedZoneKeys.reuse(retained, resumed(retained.getSignedZone(), policy))));
+                    DeletedZoneKeys.reuse(
+                        retained, adopted(now, zone, resumed(retained.getSignedZone(), policy)))));
+  }
+
+  /// A managed delegation would publish the DS record of an active key at once.
+  private SignedZone adopted(Settings now, ZoneId zone, SignedZone oldKeys) {
+    return new DelegationSettings(now).maintainsDs(zone) && !oldKeys.getManual()
+        ? KeyRollover.withoutDs(oldKeys, keys.clock().millis())
+        : oldKeys;
   }
 
   private static SignedZone withNsec3(SignedZone zone, Optional<Nsec3Hashing> nsec3) {

@@ -153,6 +153,19 @@ public final class KeyRollover {
     return next.build();
   }
 
+  /// Returns the state of old keys for a zone that is unsigned and has no DS record, so that the
+  /// first DS record waits until the unsigned answers have expired.
+  static SignedZone withoutDs(SignedZone zone, long nowMillis) {
+    return resumeSigning(
+        zone.toBuilder()
+            .setEnding(true)
+            .setStripping(true)
+            .clearParentKeys()
+            .clearParentDs()
+            .build(),
+        nowMillis);
+  }
+
   /// Expedites a rollover because the old keys may be compromised. The new keys skip their waiting
   /// time, and keys from an unfinished rollover are abandoned. A new KSK is not expedited if the
   /// parent zone has no DS record, because no resolver trusts the old key.

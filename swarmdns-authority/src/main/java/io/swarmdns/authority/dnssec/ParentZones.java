@@ -96,12 +96,16 @@ public record ParentZones(ParentSides sides, Predicate<ZoneId> isPrivate) {
 
   /// A signed parent in this cluster is authoritative, so the named servers may then fail: a policy
   /// that lists the servers of a top-level domain also applies to zones further down. An unsigned
-  /// zone in this cluster may be only a private copy of the parent, so named servers override it.
+  /// zone in this cluster may be only a private copy of the parent, so named servers override it,
+  /// unless the delegation is managed.
   private DsLookup lookUp(ZoneId zone, Optional<LocalParent> enclosing, List<String> servers) {
     var local =
         enclosing
             .filter(parent -> parent.delegates() && !parent.side().getBelowCut())
-            .filter(parent -> parent.side().getSigned() || servers.isEmpty());
+            .filter(parent ->
+                parent.side().getSigned()
+                    || servers.isEmpty()
+                    || new DelegationSettings(settings()).of(zone).isPresent());
     var answers = new ArrayList<>(local.map(LocalParent::ds).stream().toList());
     var failures = new ArrayList<String>();
     for (var server : servers) {

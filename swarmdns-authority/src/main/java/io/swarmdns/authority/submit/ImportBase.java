@@ -1,6 +1,7 @@
 package io.swarmdns.authority.submit;
 
 import io.swarmdns.authority.edit.ZoneCreationChecks;
+import io.swarmdns.authority.settings.DelegationSettings;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.Resigning;
@@ -328,6 +329,13 @@ public final class ImportBase implements AutoCloseable {
           Refused.Kind.ZONE_EXISTS, "the zone already exists, with serial " + serialText(serial()));
     }
 
+    if (header.getOverlay()
+        && new DelegationSettings(state.clusterSettings()).of(zone).isPresent()) {
+      return refused(
+          Refused.Kind.INVALID,
+          "an overlay has no delegation of its own; first run "
+              + ShellCommand.of("swarmctl zone set", zone, "--no-delegate"));
+    }
     if (!header.hasExpectedSerial() || serialIs(header.getExpectedSerial())) {
       return isNew() && !header.getPlannedView()
           ? ZoneCreationChecks.viewRejection(state.clusterSettings(), zone)

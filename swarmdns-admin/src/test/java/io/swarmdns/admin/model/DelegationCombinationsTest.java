@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.xbill.DNS.Type;
 
 /// Managed delegations in combination with overlays, nested zones, reused keys and limited authors.
-class DelegationFaultsTest extends TimedChangesFixture {
+class DelegationCombinationsTest extends TimedChangesFixture {
   private static final String PARENT = "a.test.";
   private static final String OVERLAY = "a.test..office";
   private static final String CHILD = "team.a.test.";
@@ -116,33 +116,42 @@ class DelegationFaultsTest extends TimedChangesFixture {
   }
 
   @Test
-  void aFormerParentKeepsNoRecordsOfAChildThatBecomesPrivate() throws Exception {
+  void aChildMovesToANewParentOnlyAfterItsOldDelegationHasEnded() throws Exception {
     ctl(0, "zone create lab.team.a.test --ns ns=192.0.2.53 --delegate");
     ctl(0, "zone create team.a.test --ns ns.example.");
+
+    assertMentions(ctl(3, "zone set lab.team.a.test --delegate"), "from the former parent zone");
+    assertMentions(ctl(3, "zone set lab.team.a.test --private"), "would reveal");
+
+    ctl(0, "zone set lab.team.a.test --no-delegate");
     ctl(0, "zone set lab.team.a.test --delegate");
-
-    ctl(0, "zone set team.a.test --private");
-    ctl(0, "zone set lab.team.a.test --private");
-
-    assertEquals(List.of(), records(PARENT, "ns." + GRANDCHILD, "A"));
-    assertEquals(List.of(), records(PARENT, GRANDCHILD, "NS"));
+    assertEquals(List.of("192.0.2.53"), records(CHILD, "ns." + GRANDCHILD, "A"));
   }
 
   @Test
-  void aFormerParentKeepsNoOutdatedDsRecord() throws Exception {
-    ctl(0, "zone sign a.test");
-    createSigned(GRANDCHILD);
-    var former = records(PARENT, GRANDCHILD, "DS");
-    ctl(0, "zone create team.a.test --ns ns.example. --delegate");
-    ctl(0, "zone set lab.team.a.test --delegate");
-    ctl(0, "dnssec roll lab.team.a.test");
-    passStages(4);
-    assertNotEquals(former, records(CHILD, GRANDCHILD, "DS"));
+  void aDelegatedZoneDoesNotBecomeAnOverlay() throws Exception {
+    ctl(0, "zone create team.a.test --ns ns.example.");
+    createOverlay();
+    createTwin();
+    var node = cluster.holder().node;
 
-    ctl(0, "zone delete team.a.test --yes");
+    var outcome =
+        node.importText(node.header(CHILD + ".office").setOverlay(true), ZoneOperations.apex(9));
 
-    assertNotEquals(
-        former, records(PARENT, GRANDCHILD, "DS"), output("dnssec check lab.team.a.test"));
+    assertMentions(outcome.toString(), "--no-delegate");
+  }
+
+  @Test
+  void aFormerNameServerLeavesNoOverrideAndTheOverlayHasNoDrift() throws Exception {
+    createOverlay();
+    ctl(0, "zone create team.a.test --view office --ns ns=192.0.2.53 --delegate");
+    ctl(0, "record set team.a.test --view office @ NS ns.example.");
+    cluster.settle("");
+    ctl(0, "export ~/exported");
+    ctl(0, "diff ~/exported");
+
+    ctl(0, "record set a.test ns.team A 192.0.2.9");
+    assertEquals(List.of("192.0.2.9"), records(OVERLAY, "ns." + CHILD, "A"));
   }
 
   @Test
@@ -268,13 +277,16 @@ class DelegationFaultsTest extends TimedChangesFixture {
   }
 
   @Test
-  void anUndeletedChildWithoutItsDelegationCausesAWarning() throws Exception {
+  void anUndeletedChildGetsItsDsRecordBack() throws Exception {
     ctl(0, "zone sign a.test");
     createSigned(CHILD);
+    var ds = records(PARENT, CHILD, "DS");
     ctl(0, "zone delete team.a.test --yes");
     cluster.settle("");
 
-    assertMentions(ctl(0, "zone undelete team.a.test"), "--delegate");
+    ctl(0, "zone undelete team.a.test --strict");
+
+    assertEquals(ds, records(PARENT, CHILD, "DS"));
   }
 
   @Test
