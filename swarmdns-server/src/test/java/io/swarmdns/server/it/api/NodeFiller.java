@@ -106,7 +106,8 @@ final class NodeFiller implements AutoCloseable {
         importZone(ZONE, textRecords(10_000) + danglingAliases);
         addHistory(1_000);
       }
-      case TIMED_CHANGES -> addTimedChanges(ZONE, 1_000);
+      // A zone may have 1,000, but that many changes of the largest size nearly fill the heap.
+      case TIMED_CHANGES -> addTimedChanges(ZONE, 400);
       case MANY_ZONES -> {
         batch(21_000, i -> importItem("z" + i + ".test."));
         batch(

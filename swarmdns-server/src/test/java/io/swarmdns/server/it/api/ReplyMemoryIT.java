@@ -294,9 +294,9 @@ class ReplyMemoryIT {
     };
   }
 
-  /// The results of a search may have 3 MiB, and the large zone has records of 1 kB.
+  /// The results of a search may have 3 MiB, and two data sets have RRsets of 2 kB.
   private int searchLimit() {
-    return data == DataSet.SMALL ? 1_000 : data == DataSet.LARGE_ZONE ? 2_500 : 10_000;
+    return data == DataSet.SMALL || data == DataSet.LARGE_ZONE ? 1_000 : 10_000;
   }
 
   private int oldestSerial() {
