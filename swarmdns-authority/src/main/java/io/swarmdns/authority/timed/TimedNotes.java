@@ -13,14 +13,17 @@ import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.UpdatedRRsets;
 import io.swarmdns.zone.store.ZoneNotes;
 import io.swarmdns.zone.text.RecordTable;
+import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -32,10 +35,32 @@ public final class TimedNotes {
       Comparator.comparingLong((TimedChange change) -> change.header().getStartMillis())
           .thenComparing(TimedChange::id);
 
+  private static final long SHARED_BYTES_MIN = 1 << 20;
+
+  /// The large lists of changes that were decoded recently. A list can have 60 MB, so concurrent
+  /// requests must not each decode their own copy.
+  private static final Map<ZoneNotes, SoftReference<List<TimedChange>>> SHARED =
+      new WeakHashMap<>();
+
   private TimedNotes() {}
 
   /// Returns the timed changes of a zone, by the time of their switch.
   public static List<TimedChange> changes(ZoneNotes notes) {
+    if (storedBytes(notes) < SHARED_BYTES_MIN) {
+      return decode(notes);
+    }
+    synchronized (SHARED) {
+      var known = SHARED.get(notes);
+      var changes = known == null ? null : known.get();
+      if (changes == null) {
+        changes = decode(notes);
+        SHARED.put(notes, new SoftReference<>(changes));
+      }
+      return changes;
+    }
+  }
+
+  private static List<TimedChange> decode(ZoneNotes notes) {
     var headers = new HashMap<String, StoredTimedChange>();
     var rrsets = new HashMap<String, List<TimedRRset>>();
     notes.forEach((owner, type, note) -> {
@@ -53,7 +78,7 @@ public final class TimedNotes {
     headers.forEach(
         (id, header) -> changes.add(new TimedChange(header, rrsets.getOrDefault(id, List.of()))));
     changes.sort(ORDER);
-    return changes;
+    return List.copyOf(changes);
   }
 
   /// Returns the size of a zone's stored timed changes, without decoding them.

@@ -231,7 +231,8 @@ class ReplyMemoryIT {
       for (var status : overload(operation, reading, client)) {
         assertTrue(SUCCESSES.contains(status) || REJECTIONS.contains(status), status);
       }
-      assertFalse(Files.readString(node.log()).substring(logLength).contains("OutOfMemoryError"));
+      var log = Files.readString(node.log()).substring(logLength);
+      assertFalse(log.contains("OutOfMemoryError") || log.contains("Java heap space"));
       cluster.await(
           operation + " is served again",
           () -> client.call(0, () -> {}).status.equals(alone.status));
