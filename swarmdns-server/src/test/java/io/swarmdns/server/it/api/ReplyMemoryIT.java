@@ -231,7 +231,8 @@ class ReplyMemoryIT {
       for (var status : overload(operation, reading, client)) {
         assertTrue(SUCCESSES.contains(status) || REJECTIONS.contains(status), status);
       }
-      assertFalse(Files.readString(node.log()).substring(logLength).contains("OutOfMemoryError"));
+      var log = Files.readString(node.log()).substring(logLength);
+      assertFalse(log.contains("OutOfMemoryError") || log.contains("Java heap space"));
       cluster.await(
           operation + " is served again",
           () -> client.call(0, () -> {}).status.equals(alone.status));
@@ -294,9 +295,9 @@ class ReplyMemoryIT {
     };
   }
 
-  /// The results of a search may have 3 MiB, and the large zone has records of 1 kB.
+  /// The results of a search may have 3 MiB, and two data sets have RRsets of 2 kB.
   private int searchLimit() {
-    return data == DataSet.SMALL ? 1_000 : data == DataSet.LARGE_ZONE ? 2_500 : 10_000;
+    return data == DataSet.SMALL || data == DataSet.LARGE_ZONE ? 1_000 : 10_000;
   }
 
   private int oldestSerial() {
