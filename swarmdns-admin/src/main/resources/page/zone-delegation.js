@@ -16,7 +16,7 @@ import { bare } from "./words.js";
 async function start(zone, again) {
   const path = `${zonePath(zone.origin)}/delegation`;
   /** @type {{ parent: string, removed: string[], added: string[], warnings: string[] }} */
-  const { parent, removed, added, warnings } = await send("PUT", `${path}?dry_run`);
+  const { parent, removed, added, warnings } = await send("POST", `${path}?dry_run`);
   const lines = [
     ...removed.map((line) => h("div.minus", `- ${line}`)),
     ...added.map((line) => h("div.plus", `+ ${line}`)),
@@ -31,7 +31,7 @@ async function start(zone, again) {
     lines.length > 0 && h("div.lines.data", lines),
     news(warnings),
   ];
-  changeDialog({ title: `Delegate ${bare(zone.origin)}`, content, verb: "Delegate", again }, () => send("PUT", path));
+  changeDialog({ title: `Delegate ${bare(zone.origin)}`, content, verb: "Delegate", again }, () => send("POST", path));
 }
 
 /**

@@ -148,7 +148,7 @@ record ZoneAdminOperations(
         .routeByGroup((_, request) -> delegations.group(request))
         .catchUpIf(_ -> true)
         .http(
-            "PUT zones/{zone}/delegation?delegate=true&dry_run",
+            "POST zones/{zone}/delegation?delegate=true&dry_run",
             "Has the cluster maintain a zone's NS, glue and DS records in its parent zone")
         .http(
             "DELETE zones/{zone}/delegation?delegate=false&dry_run",

@@ -31,6 +31,7 @@ public record FutureTimes(TrustedTime now) {
           "Grant.created_millis",
           "ManualKeyState.published_millis",
           "ManualKeyState.signing_millis",
+          "ParentLag.since_millis",
           "PrimaryContact.confirmed_millis",
           "PrimaryContact.failed_millis",
           "ReservedZone.since_millis",

@@ -173,6 +173,7 @@ class PermissionsIT {
             "PutSteeringPolicy",
             "DeleteSteeringPolicy",
             "ApplySteering",
+            "ChangeDelegation",
             "SetZonePrivacy"));
     GROUPS.put("`diff`", Set.of("PlanImport", "CheckPlan"));
     GROUPS.put("`web`", Set.of("CreateLink"));
