@@ -9,6 +9,7 @@ import io.swarmdns.authority.delegation.DelegationRules;
 import io.swarmdns.authority.settings.DelegationSettings;
 import io.swarmdns.proto.NotedRRset;
 import io.swarmdns.proto.ReadZoneRequest;
+import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.zone.name.RrType;
@@ -63,6 +64,7 @@ final class DelegationModel {
     PRIVATE_CHILD,
     CHILD_IN_VIEW,
     OTHER_GROUP,
+    SIGNED_BY_DEFAULT,
     BLOCKED
   }
 
@@ -233,6 +235,21 @@ final class DelegationModel {
                   .toLowerCase(Locale.ROOT))
           .toList();
     }
+  }
+
+  /// Checks a zone that has just been created.
+  void checkDefaultSigning(String zone) {
+    var id = ZoneId.parse(zone);
+    var settings = cluster.settings();
+    boolean isCovered =
+        settings.zoneDefaults().getSign() && id.isInDefaultView() && !info(zone).getPrivate();
+    boolean isRefused =
+        settings
+            .get(Kind.PENDING_SIGNING, id)
+            .filter(it -> !it.getPendingSigning().getRefusal().isEmpty())
+            .isPresent();
+    assertEquals(isCovered && !isRefused, info(zone).getIsSigned(), zone + " is signed by default");
+    note(Case.SIGNED_BY_DEFAULT, info(zone).getIsSigned());
   }
 
   /// After a long time, no step of a managed child zone may still wait for its DS record.

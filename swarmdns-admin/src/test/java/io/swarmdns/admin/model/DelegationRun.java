@@ -9,6 +9,7 @@ import io.swarmdns.admin.backup.SavedZoneStreams;
 import io.swarmdns.authority.state.SizeThresholds;
 import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.peer.identity.ClusterCa;
+import io.swarmdns.proto.ZoneDefaults;
 import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -77,6 +78,7 @@ final class DelegationRun implements AutoCloseable {
     CHANGE_SERVERS(3, DelegationRun::changeServers),
     EDIT_MANAGED_RECORD(1, DelegationRun::editManagedRecord),
     SIGN(3, (run, zone) -> run.attempt("zone sign " + zone)),
+    SIGN_BY_DEFAULT(1, (run, _) -> run.chooseDefaultSigning()),
     ROLL(2, DelegationRun::roll),
     UNSIGN(1, (run, zone) -> run.attempt("zone unsign " + zone)),
     WAIT(3, (run, _) -> run.pass(2)),
@@ -121,6 +123,9 @@ final class DelegationRun implements AutoCloseable {
   /// Returns the operations and cases that have occurred.
   Set<Object> run() throws Exception {
     assertTrue(attempt("view create office --from 10.0.0.0/8"));
+    if (oneIn(3)) {
+      chooseDefaultSigning();
+    }
     assertTrue(create(TOP));
     backUp();
     var operations =
@@ -188,6 +193,10 @@ final class DelegationRun implements AutoCloseable {
             .formatted(zone, newServer(zone), random.nextInt(ModelCluster.LAST_GROUP + 1));
     boolean isDone =
         attempt(line + (oneIn(5) ? " --private" : "") + (delegates ? " --delegate" : ""));
+    if (isDone) {
+      cluster.settle("");
+      model.checkDefaultSigning(zone);
+    }
     if (isDone && delegates) {
       noteDelegation(zone);
     } else if (!isDone && model.exists(zone)) {
@@ -271,6 +280,18 @@ final class DelegationRun implements AutoCloseable {
                   .formatted(parent, DelegationModel.origin(child))));
     }
     return parent != null;
+  }
+
+  private boolean chooseDefaultSigning() {
+    boolean signs = !oneIn(4);
+    trace.append("\n  sign by default: ").append(signs);
+    var _ =
+        cluster
+            .holder()
+            .node
+            .admin()
+            .setZoneDefaults(ZoneDefaults.newBuilder().setSign(signs).build());
+    return signs;
   }
 
   /// Leaves the zone in the middle of a rollover.

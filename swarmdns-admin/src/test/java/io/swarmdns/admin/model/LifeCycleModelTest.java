@@ -38,6 +38,10 @@ class LifeCycleModelTest {
   /// Each line has a seed, followed by steps that few seeds combine.
   private static final Path RARE_SEQUENCES = Path.of("src/test/resources/model/rare-sequences.txt");
 
+  /// [RandomDelegationsTest] draws delegations and default signing, because it has nested zones.
+  private static final Set<Enum<?>> NOT_DRAWN =
+      Set.of(Kind.KIND_UNSPECIFIED, Kind.UNRECOGNIZED, Kind.DELEGATION, Kind.PENDING_SIGNING);
+
   @Test
   @Timeout(value = 4, unit = TimeUnit.HOURS)
   void theClusterBehavesLikeTheModel(@TempDir Path directory) throws Exception {
@@ -83,8 +87,7 @@ class LifeCycleModelTest {
                 ZoneRequests.Creation.values(),
                 LimitedAuthorRun.Outcome.values())
             .flatMap(Arrays::stream)
-            .filter(each ->
-                !seen.contains(each) && each != Kind.KIND_UNSPECIFIED && each != Kind.UNRECOGNIZED)
+            .filter(each -> !seen.contains(each) && !NOT_DRAWN.contains(each))
             .toList();
     assertTrue(count < SEEDS_IN_CI || missing.isEmpty(), "no seed has generated " + missing);
   }
