@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -40,7 +41,8 @@ final class DelegationRun implements AutoCloseable {
           "b.a.test..office",
           "e.a.test..office");
 
-  private static final int STEPS = 40;
+  private static final int FIRST_ZONES = 4;
+  private static final int STEPS = 36;
 
   /// Longer than each wait of the default signing policy for these zones.
   private static final Duration STAGE = Duration.ofHours(26);
@@ -127,29 +129,38 @@ final class DelegationRun implements AutoCloseable {
       chooseDefaultSigning();
     }
     assertTrue(create(TOP));
+    for (int i = 0; i < FIRST_ZONES; i++) {
+      perform(Operation.CREATE);
+    }
     backUp();
     var operations =
         Stream.of(Operation.values())
             .flatMap(it -> Collections.nCopies(it.weight, it).stream())
             .toList();
     for (int step = 0; step < STEPS; step++) {
-      var operation = step < 4 ? Operation.CREATE : pick(operations);
-      boolean needsAbsentZone = operation == Operation.CREATE || operation == Operation.UNDELETE;
-      var zones = ZONES.stream().filter(zone -> model.exists(zone) != needsAbsentZone).toList();
-      if (operation == Operation.UNDELETE) {
-        zones = zones.stream().filter(model.formerParents::containsKey).toList();
-      } else if (!needsAbsentZone && !model.parents.isEmpty() && oneIn(3)) {
-        zones = List.copyOf(model.parents.keySet());
-      }
-      if (!zones.isEmpty() && operation.action.run(this, pick(zones))) {
-        model.seen.add(operation);
-      }
-      cluster.settle("");
-      advance(RETRY_OF_BLOCKED);
+      perform(pick(operations));
     }
     pass(STAGES_MAX);
     model.checkFinished();
     return model.seen;
+  }
+
+  private void perform(Operation operation) throws Exception {
+    var zones = ZONES.stream().filter(candidates(operation)).toList();
+    if (!zones.isEmpty() && operation.action.run(this, pick(zones))) {
+      model.seen.add(operation);
+    }
+    cluster.settle("");
+    advance(RETRY_OF_BLOCKED);
+  }
+
+  private Predicate<String> candidates(Operation operation) {
+    return switch (operation) {
+      case CREATE -> zone -> !model.exists(zone);
+      case UNDELETE -> zone -> !model.exists(zone) && model.formerParents.containsKey(zone);
+      case END_DELEGATION, EDIT_MANAGED_RECORD, LOCK, ROLL -> model.parents::containsKey;
+      default -> model.parents.isEmpty() || oneIn(2) ? model::exists : model.parents::containsKey;
+    };
   }
 
   private <T> T pick(List<T> choices) {
@@ -192,7 +203,10 @@ final class DelegationRun implements AutoCloseable {
         "zone create %s --ns %s --group %d"
             .formatted(zone, newServer(zone), random.nextInt(ModelCluster.LAST_GROUP + 1));
     boolean isDone =
-        attempt(line + (oneIn(5) ? " --private" : "") + (delegates ? " --delegate" : ""));
+        attempt(
+            line
+                + (oneIn(zone.equals(TOP) ? 10 : 5) ? " --private" : "")
+                + (delegates ? " --delegate" : ""));
     if (isDone) {
       cluster.settle("");
       model.checkDefaultSigning(zone);
