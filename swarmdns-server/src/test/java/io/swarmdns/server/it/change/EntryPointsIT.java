@@ -212,7 +212,7 @@ class EntryPointsIT {
       api.expect(200, "PUT zone-defaults {'sign':false}");
     }
     for (var name : List.of("edit", "copy", "pdns")) {
-      cli.await("zone export " + name + ".signed", "RRSIG");
+      cli.await("dnssec status " + name + ".signed", "VALID UNTIL");
     }
     for (var name : List.of("edit", "copy", "pdns", "producer")) {
       Operator.assertHas(api.expect(200, "GET zones/" + name + ".plain."), "'dnssec': false");
