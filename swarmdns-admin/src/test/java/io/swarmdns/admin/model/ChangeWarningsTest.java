@@ -124,4 +124,15 @@ class ChangeWarningsTest extends SettingsFilesFixture {
     assertEquals(missing.toString().replace("none", "corp"), hidden.toString());
     assertEquals(List.of(), warnings(ctl(0, "record delete a.test mail A")));
   }
+
+  @Test
+  void aNewPoolDoesNotRepeatAnOldFinding() throws Exception {
+    zone("a.test", "* 60 A 192.0.2.2\n@ 60 MX 10 mail.example.org");
+    ctl(0, "zone import a.test ~/dns/a.test.zone --yes");
+    ctl(0, "pool create web --target 192.0.2.1");
+
+    var reply = ctl(0, "record set a.test * POOL web --replace");
+
+    assertFalse(reply.contains("MX target"), reply);
+  }
 }

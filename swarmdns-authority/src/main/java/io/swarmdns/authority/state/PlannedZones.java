@@ -155,7 +155,31 @@ public final class PlannedZones implements AutoCloseable {
                 automatic.stream().filter(it -> sources.contains(it.owner())), changes.stream())
             .map(RRsetChange::inverted)
             .toList();
-    add(after.id(), kind, Optional.of(changes), () -> new Versions(branch(after, inverse), after));
+    add(
+        after.id(),
+        kind,
+        Optional.of(changes),
+        () -> new Versions(branch(after, withoutNewPlans(after, inverse)), after));
+  }
+
+  /// The history omits the derived notes of a new source record, such as its plan, which would
+  /// otherwise decide the answers of the old version.
+  private static List<RRsetChange> withoutNewPlans(ZoneVersion after, List<RRsetChange> inverse) {
+    var complete = new ArrayList<RRsetChange>();
+    for (var change : inverse) {
+      if (RrType.isPseudo(change.type()) && change.after() == null) {
+        after
+            .notes()
+            .at(change.owner())
+            .forEach((type, data) -> {
+              if (NoteKind.isDerived(type)) {
+                complete.add(new RRsetChange(change.owner(), type, data, null));
+              }
+            });
+      }
+    }
+    complete.addAll(inverse); // A later change of a note replaces an earlier one.
+    return complete;
   }
 
   /// Returns the plan of a further edit, whose old versions are the results of this plan. The new
