@@ -203,8 +203,7 @@ class DefaultSigningTest extends SettingsFilesFixture {
     signByDefault();
     createAndLoseLeader("a.test.", 1);
     var request = EndSigningRequest.newBuilder().setOrigin("a.test").build();
-    assertThrows(
-        StatusRuntimeException.class, () -> cluster.holder().node.admin().endSigning(request));
+    assertEquals(List.of(), cluster.holder().node.admin().endSigning(request).getKeysList());
     cluster.log(1).elect("n2");
     assertUnsigned("a.test");
   }
