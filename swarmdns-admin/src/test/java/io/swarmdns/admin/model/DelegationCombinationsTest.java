@@ -129,6 +129,15 @@ class DelegationCombinationsTest extends TimedChangesFixture {
   }
 
   @Test
+  void theOverrideMarksOfADelegationAreNoHiddenRecords() throws Exception {
+    createOverlay();
+
+    var reply = ctl(0, "zone create team.a.test --view office --ns ns=192.0.2.53 --delegate");
+
+    assertFalse(reply.contains("hides the records"), reply);
+  }
+
+  @Test
   void aDelegatedZoneDoesNotBecomeAnOverlay() throws Exception {
     ctl(0, "zone create team.a.test --ns ns.example.");
     createOverlay();

@@ -75,6 +75,7 @@ public record ParentUpdate(GroupContext group, ZoneId child, ManagedDelegation d
               name -> {
                 var types = new HashSet<>(DerivedData.rrsets(zone, name, lookup).keySet());
                 types.removeAll(DELEGATION_TYPES);
+                types.removeIf(type -> NoteKind.isNote(type) && !RrType.isPseudo(type));
                 if (hosts.contains(name) && !name.equals(child.origin())) {
                   types.removeAll(ADDRESS_TYPES);
                 }
