@@ -11,8 +11,6 @@ import io.swarmdns.proto.Setting;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,33 +19,31 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DeletedZoneExpiryTest {
   private static final long NOW = Duration.ofDays(20_000).toMillis();
   private static final Duration BACKUPS_KEPT = Duration.ofDays(100);
-  private static final Map<String, String> SETTINGS =
-      Map.of(
-          "keys",
-          "key {kind: DELETED_ZONE_KEYS name: 'a.test.'} signed_zone {}",
-          "orphan",
-          "key {kind: POOL name: 'web'} steering {lifetime: ZONE_DELETED}",
-          "pool",
-          "key {kind: POOL name: 'web'} steering {lifetime: ZONE_EXISTS}",
-          "saved",
-          "key {kind: SAVED_GROUP name: '0'} saved_group {}",
-          "recipient",
-          "key {kind: BACKUP_RECIPIENT name: 'alice'} backup_recipient {}",
-          "outdated",
-          "key {kind: VAULT_STATE name: 'n1'} vault_state {holder: 'n1' outdated_since_millis: %d}"
-              .formatted(NOW - Duration.ofDays(300).toMillis()),
-          "level13",
-          "key {kind: FEATURE_LEVEL} feature_level: 13",
-          "node",
-          "key {kind: NODE name: 'n2'} node {role: PRIMARY}",
-          "failing",
-          "key {kind: UNSAVED_GROUP name: '0'} unsaved_group {why: 'disk full'}");
 
   private final DeletedZoneExpiry expiry =
       new DeletedZoneExpiry(RetentionTime.start(NOW, NOW), trustedAt(NOW));
 
   private static Setting setting(String name) throws TextFormat.ParseException {
-    return TextFormat.parse(Objects.requireNonNull(SETTINGS.get(name)), Setting.class);
+    String text =
+        switch (name) {
+          case "keys" -> "key {kind: DELETED_ZONE_KEYS name: 'a.test.'} signed_zone {}";
+          case "orphan" -> "key {kind: POOL name: 'web'} steering {lifetime: ZONE_DELETED}";
+          case "pool" -> "key {kind: POOL name: 'web'} steering {lifetime: ZONE_EXISTS}";
+          case "undelegated" ->
+              "key {kind: DELEGATION name: 'b.a.test.'} delegation {parent: 'a.test.' stage: REMOVED}";
+          case "removing" ->
+              "key {kind: DELEGATION name: 'b.a.test.'} delegation {parent: 'a.test.' stage: REMOVING}";
+          case "saved" -> "key {kind: SAVED_GROUP name: '0'} saved_group {}";
+          case "recipient" -> "key {kind: BACKUP_RECIPIENT name: 'alice'} backup_recipient {}";
+          case "outdated" ->
+              "key {kind: VAULT_STATE name: 'n1'} vault_state {holder: 'n1' outdated_since_millis: %d}"
+                  .formatted(NOW - Duration.ofDays(300).toMillis());
+          case "level13" -> "key {kind: FEATURE_LEVEL} feature_level: 13";
+          case "node" -> "key {kind: NODE name: 'n2'} node {role: PRIMARY}";
+          case "failing" -> "key {kind: UNSAVED_GROUP name: '0'} unsaved_group {why: 'disk full'}";
+          default -> throw new IllegalArgumentException(name);
+        };
+    return TextFormat.parse(text, Setting.class);
   }
 
   private static Setting retained(String name, int days) throws TextFormat.ParseException {
@@ -61,6 +57,9 @@ class DeletedZoneExpiryTest {
     "keys,   32,  recipient,               true",
     "orphan, 32,  recipient,               true",
     "pool,   32,  recipient,               false",
+    "undelegated, 31, recipient,           false",
+    "undelegated, 32, recipient,           true",
+    "removing, 32, recipient,              false",
     "keys,   131, recipient saved,         false",
     "keys,   132, recipient saved,         true",
     "keys,   132, saved node,              true",
@@ -127,7 +126,7 @@ class DeletedZoneExpiryTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"keys, true", "orphan, true", "pool, false"})
+  @CsvSource({"keys, true", "orphan, true", "pool, false", "undelegated, true", "removing, false"})
   void theRetentionOfADeletedZonesSettingStartsOnce(String name, boolean starts) throws Exception {
     var unstamped = setting(name);
 

@@ -299,6 +299,19 @@ class DelegationCombinationsTest extends TimedChangesFixture {
   }
 
   @Test
+  void anUndeletionWarnsIfTheDelegationCannotComeBack() throws Exception {
+    ctl(0, "zone sign a.test");
+    ctl(0, "zone create lab.team.a.test --ns ns.example. --group 0 --delegate");
+    ctl(0, "zone delete lab.team.a.test --yes");
+    createSigned(CHILD);
+
+    String output = output("zone undelete lab.team.a.test");
+
+    assertTrue(output.contains("team.a.test. does not delegate " + GRANDCHILD), output);
+    assertEquals(List.of(), records(PARENT, GRANDCHILD, "NS"));
+  }
+
+  @Test
   void aBlockedRemovalDoesNotDeleteTheDelegationOfAnUndeletedChild() throws Exception {
     ctl(0, "zone create team.a.test --ns ns.example. --delegate");
     ctl(0, "record lock a.test team NS");

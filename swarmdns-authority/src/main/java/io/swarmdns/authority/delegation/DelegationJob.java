@@ -148,7 +148,8 @@ public final class DelegationJob implements GroupEvents.Listener {
     if (side.isEmpty() || side.get().equals(setting.orElseThrow().getDelegation().getChild())) {
       return Optional.empty();
     }
-    var change = replacement(setting.get(), next -> next.setChild(side.get()));
+    var change =
+        replacement(setting.get(), next -> next.setChild(side.get())).addExpected(setting.get());
     now.get(Kind.SIGNED_ZONE, child)
         .ifPresentOrElse(
             change::addExpected,
@@ -188,7 +189,7 @@ public final class DelegationJob implements GroupEvents.Listener {
     boolean isFree = !side.get().getDelegates() && rules.obstacle(parent, child).isEmpty();
     var change =
         isFree ? replacement(setting, next -> next.setStage(Stage.ACTIVE)) : removal(setting);
-    return changeIfCurrent(setting, Optional.of(change)) ? JobScheduler.NEVER : RETRY;
+    return change(SettingsWriter.ifCurrent(setting, change)) ? JobScheduler.NEVER : RETRY;
   }
 
   private Duration write(Setting setting, GroupContext group) throws InterruptedException {
@@ -239,26 +240,20 @@ public final class DelegationJob implements GroupEvents.Listener {
     } else {
       change = Optional.of(replacement(setting, next -> next.setObstacle(obstacle)));
     }
-    if (!changeIfCurrent(setting, change)) {
+    // A concurrent change of the setting causes another run.
+    if (change.isPresent() && !change(SettingsWriter.ifCurrent(setting, change.get()))) {
       return RETRY;
     }
     return obstacle.isEmpty() ? RECHECK_INTERVAL : OBSTACLE_INTERVAL;
   }
 
-  /// A concurrent change of the setting causes another run.
-  private boolean changeIfCurrent(Setting setting, Optional<SettingsChange.Builder> change)
-      throws InterruptedException {
-    return change(now -> change.filter(_ -> setting.equals(now.byKey().get(setting.getKey()))));
-  }
-
   private static SettingsChange.Builder removal(Setting setting) {
-    return SettingsChange.newBuilder().addExpected(setting).addRemove(setting.getKey());
+    return SettingsChange.newBuilder().addRemove(setting.getKey());
   }
 
   private static SettingsChange.Builder replacement(
       Setting setting, UnaryOperator<ManagedDelegation.Builder> edit) {
     return SettingsChange.newBuilder()
-        .addExpected(setting)
         .addSet(setting.toBuilder().setDelegation(edit.apply(setting.getDelegation().toBuilder())));
   }
 

@@ -11,6 +11,7 @@ import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.proto.Refused;
+import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.raft.log.ReplicatedLog;
 import io.swarmdns.system.ExceptionText;
@@ -80,6 +81,15 @@ public record SettingsWriter(
     if (tryChange(author, decide, conflicted) instanceof Outcome.Failed(var kind, var reason)) {
       throw GrpcError.of(status(kind), reason);
     }
+  }
+
+  /// Returns a `decide` function for a change that was computed from one setting. The change is
+  /// omitted if that setting has changed meanwhile.
+  public static Function<Settings, Optional<SettingsChange.Builder>> ifCurrent(
+      Setting setting, SettingsChange.Builder change) {
+    change.addExpected(setting);
+    return now ->
+        setting.equals(now.byKey().get(setting.getKey())) ? Optional.of(change) : Optional.empty();
   }
 
   /// Throws [FeatureLevelTooLow] unless every node supports the given feature level. This check

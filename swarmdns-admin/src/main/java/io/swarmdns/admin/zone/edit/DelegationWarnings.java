@@ -1,6 +1,8 @@
 package io.swarmdns.admin.zone.edit;
 
+import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.authority.delegation.DelegationRules;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.settings.DelegationSettings;
@@ -41,10 +43,8 @@ final class DelegationWarnings {
   }
 
   /// Selects the warnings about a zone that remain once its planned or restored delegation exists.
-  static Predicate<Problem> remaining(ImportHeader header, Settings settings) {
-    boolean isRestored =
-        header.getRestoreKeys()
-            && settings.get(Kind.DELEGATION, Arguments.zone(header)).isPresent();
+  static Predicate<Problem> remaining(ImportHeader header, AdminContext context) {
+    boolean isRestored = header.getRestoreKeys() && resumes(Arguments.zone(header), context);
     return isRestored || header.getPlannedDelegationsOrDefault(header.getOrigin(), false)
         ? DelegationWarnings::remains
         : _ -> true;
@@ -56,6 +56,17 @@ final class DelegationWarnings {
             .filter(ZoneEdit::getPlannedDelegation)
             .anyMatch(edit -> ZoneLocator.parseOrigin(edit.getOrigin()).equals(Optional.of(zone)));
     return isPlanned ? DelegationWarnings::remains : _ -> true;
+  }
+
+  /// Returns whether the managed delegation of an undeleted zone comes back.
+  private static boolean resumes(ZoneId zone, AdminContext context) {
+    var rules = new DelegationRules(context.parents());
+    return context
+        .clusterSettings()
+        .get(Kind.DELEGATION, zone)
+        .map(setting -> ZoneId.parse(setting.getDelegation().getParent()))
+        .filter(parent -> rules.obstacle(parent, zone).isEmpty())
+        .isPresent();
   }
 
   private static boolean remains(Problem warning) {

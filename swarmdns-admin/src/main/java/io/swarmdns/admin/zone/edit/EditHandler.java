@@ -160,9 +160,7 @@ public record EditHandler(
   public List<String> warningsAfter(EditOutcome outcome, ImportHeader header)
       throws InterruptedException {
     return warningsAfter(
-        outcome,
-        Arguments.zone(header),
-        DelegationWarnings.remaining(header, context.clusterSettings()));
+        outcome, Arguments.zone(header), DelegationWarnings.remaining(header, context));
   }
 
   private List<String> warningsAfter(EditOutcome outcome, ZoneId zone, Predicate<Problem> remains)

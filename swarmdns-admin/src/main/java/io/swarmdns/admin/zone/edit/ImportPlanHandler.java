@@ -160,9 +160,7 @@ public record ImportPlanHandler(EditHandler edits) {
           var judge = new PlanJudge(edits, actor, author, plan, input);
           if (!header.getInPlan()) {
             judge.addWholeZoneWarnings(
-                summary,
-                stored,
-                DelegationWarnings.remaining(header, edits.context().clusterSettings()));
+                summary, stored, DelegationWarnings.remaining(header, edits.context()));
           }
           judge.addTo(summary, header.getPlannedGuards());
         }

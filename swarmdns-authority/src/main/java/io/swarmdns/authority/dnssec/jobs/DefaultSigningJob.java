@@ -9,6 +9,7 @@ import io.swarmdns.authority.jobs.GroupEvents;
 import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.jobs.JobScheduler.KeyedJob;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey;
@@ -178,14 +179,6 @@ final class DefaultSigningJob implements GroupEvents.Listener {
   /// A concurrent change of the setting wakes the job again.
   private void changeIfCurrent(Setting setting, SettingsChange.Builder change)
       throws InterruptedException {
-    change.addExpected(setting);
-    context
-        .settings()
-        .change(
-            AUTHOR,
-            now ->
-                setting.equals(now.byKey().get(setting.getKey()))
-                    ? Optional.of(change)
-                    : Optional.empty());
+    context.settings().change(AUTHOR, SettingsWriter.ifCurrent(setting, change));
   }
 }
