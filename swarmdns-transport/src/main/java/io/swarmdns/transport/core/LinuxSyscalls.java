@@ -49,6 +49,7 @@ public final class LinuxSyscalls {
   public static final int MSG_DONTWAIT = 0x40;
   private static final int ACCEPTED_FLAGS = SOCK_NONBLOCK | SOCK_CLOEXEC;
   private static final int MSG_NOSIGNAL = 0x4000;
+  private static final int POLLIN = 1;
   private static final int SIOCGSTAMPNS = 0x8907;
   private static final int CLOCK_REALTIME = 0;
   private static final int SO_MEMINFO = 55;
@@ -143,6 +144,14 @@ public final class LinuxSyscalls {
     long result =
         Handles.PLAIN_GETSOCKOPT.call(fd, LinuxSocket.SOL_SOCKET, SO_MEMINFO, info, scratch, 0);
     return (int) result < 0 ? 0 : (int) Memory.getLong(info + MEMINFO_DROPS_AT);
+  }
+
+  /// Returns whether a socket has data, a connection or an error waiting. Does not block.
+  ///
+  /// @param scratch the address of 8 bytes of scratch memory
+  public static boolean isReady(int fd, long scratch) {
+    Memory.putLong(scratch, fd | (long) POLLIN << Integer.SIZE); // struct pollfd
+    return (int) Handles.PLAIN_POLL.call(scratch, 1, 0) > 0;
   }
 
   /// Accepts a connection as a nonblocking socket, and writes the client's address to `address`.
@@ -275,6 +284,7 @@ public final class LinuxSyscalls {
     static final SystemCall PLAIN_RECVMMSG = SystemCall.of("recvmmsg");
 
     static final SystemCall PLAIN_SENDMMSG = SystemCall.of("sendmmsg");
+    static final SystemCall PLAIN_POLL = SystemCall.of("poll");
     static final SystemCall PLAIN_IOCTL = SystemCall.of("ioctl");
     static final SystemCall PLAIN_CLOCK_GETTIME = SystemCall.of("clock_gettime");
     static final SystemCall PLAIN_GETSOCKOPT = SystemCall.of("getsockopt");

@@ -11,8 +11,7 @@ public final class MessageLimits {
   /// clients send UPDATE messages with 50 records as fragmented datagrams.
   public static final int UDP_QUERY_BYTES_MAX = 16 << 10;
 
-  /// The maximum number of datagrams per system call. Larger batches gain little throughput and
-  /// delay the first response.
+  /// The maximum number of datagrams per batch with XDP and with Netty's channels.
   public static final int UDP_BATCH_MAX = 32;
 
   private MessageLimits() {}

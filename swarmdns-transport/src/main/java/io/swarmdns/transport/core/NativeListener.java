@@ -5,7 +5,6 @@ import io.netty.channel.IoRegistration;
 import io.netty.channel.epoll.EpollIoHandle;
 import io.netty.channel.epoll.EpollIoOps;
 import io.netty.channel.unix.FileDescriptor;
-import io.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
@@ -28,15 +27,25 @@ public abstract class NativeListener implements EpollIoHandle, Listener {
 
   /// Registers the socket with the event loop, and blocks until the loop is polling it.
   public final void listen(IoEventLoop loop) {
-    Future<IoRegistration> registered = loop.register(this).syncUninterruptibly();
-    loop.submit(
-            () -> {
-              registration = registered.getNow();
-              // epoll is level-triggered, so data that one wakeup leaves unread wakes the loop
-              // again.
-              setInterestOps(EpollIoOps.EPOLLIN);
-            })
-        .syncUninterruptibly();
+    loop.submit(() -> joinEpoll(loop)).syncUninterruptibly();
+  }
+
+  /// Makes the event loop report when the socket is readable. epoll is level-triggered, so it also
+  /// reports data that has arrived earlier, or that a wakeup has left unread.
+  protected final void joinEpoll(IoEventLoop loop) {
+    if (registration == null) {
+      registration = loop.register(this).syncUninterruptibly().getNow();
+    }
+    setInterestOps(EpollIoOps.EPOLLIN);
+  }
+
+  /// Removes the socket from epoll until [#joinEpoll]. The registration is cancelled, because Netty
+  /// cannot reactivate a registration that was set to no events.
+  protected final void leaveEpoll() {
+    if (registration != null) {
+      registration.cancel();
+      registration = null;
+    }
   }
 
   /// Sets the epoll events that the event loop reports for this socket.

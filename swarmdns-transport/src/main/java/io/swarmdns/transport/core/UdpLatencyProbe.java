@@ -28,8 +28,8 @@ public final class UdpLatencyProbe {
   }
 
   /// Returns the maximum number of datagrams for the next batch.
-  public int batchMax() {
-    return Math.min(MessageLimits.UDP_BATCH_MAX, untilNextSample);
+  public int batchMax(int capacity) {
+    return Math.min(capacity, untilNextSample);
   }
 
   /// Records that the responses to a batch of this many datagrams have been sent.

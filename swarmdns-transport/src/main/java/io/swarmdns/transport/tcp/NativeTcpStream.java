@@ -19,9 +19,10 @@ import org.slf4j.LoggerFactory;
 /// A TCP connection that uses system calls directly instead of a Netty channel, as
 /// [NativeUdpListener] does for UDP.
 ///
-/// Most connections carry a single query. Such a connection takes six system calls here (accept,
-/// receive, send, epoll_ctl, receive for the end of the stream, and close), compared with fifteen
-/// for a Netty channel. A wildcard listener adds getsockname. Confined to its event loop's thread.
+/// Most connections carry a single query. Such a connection takes seven system calls here (accept,
+/// receive, send, epoll_ctl, poll for another connection, receive for the end of the stream, and
+/// close), compared with fifteen for a Netty channel. A wildcard listener adds getsockname.
+/// Confined to its event loop's thread.
 final class NativeTcpStream implements EpollIoHandle, StreamSocket {
   private static final RateLimitedLogger LOG =
       new RateLimitedLogger(LoggerFactory.getLogger(NativeTcpStream.class));

@@ -28,7 +28,10 @@ import java.lang.foreign.MemorySegment;
 /// deferred response, the address and control message are copied out ([#returnPath]) and later
 /// copied back with the response ([#add]). Confined to one thread.
 public final class DatagramRing {
-  static final int SLOTS = MessageLimits.UDP_BATCH_MAX;
+  /// The best batch size depends on the processor: it was 32 on an AMD EPYC and 64 or 128 on an
+  /// Intel Xeon, with differences of up to 2 %.
+  static final int SLOTS = 64;
+
   public static final int QUERY_BYTES = MessageLimits.UDP_QUERY_BYTES_MAX;
 
   /// The buffer size for one response. The engine also applies the configured maximum and the

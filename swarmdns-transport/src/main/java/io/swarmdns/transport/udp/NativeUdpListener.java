@@ -2,6 +2,7 @@ package io.swarmdns.transport.udp;
 
 import io.netty.channel.IoEvent;
 import io.netty.channel.IoRegistration;
+import io.netty.channel.SingleThreadEventLoop;
 import io.netty.channel.unix.FileDescriptor;
 import io.netty.util.concurrent.Future;
 import io.swarmdns.transport.core.ClientPrefix;
@@ -28,12 +29,19 @@ import org.slf4j.LoggerFactory;
 /// Each wakeup receives a batch of datagrams with one system call, passes them to the query engine,
 /// and sends all responses with a second system call. This path does not allocate. Confined to its
 /// event loop's thread.
+///
+/// While epoll watches a socket, the kernel calls epoll for every datagram that is received or
+/// sent, which costs about 4 % of the throughput. A socket that never becomes empty needs no
+/// wakeups, so it leaves epoll, and is polled until it is empty.
 public final class NativeUdpListener extends NativeListener {
   private static final Logger LOG = LoggerFactory.getLogger(NativeUdpListener.class);
 
-  /// The maximum number of batches per wakeup. The event loop then serves its other sockets,
-  /// including TCP.
-  private static final int BATCHES_PER_WAKEUP_MAX = 8;
+  /// The number of datagrams after which the event loop serves its other sockets, including TCP.
+  private static final int DATAGRAMS_PER_TURN = 256;
+
+  /// The number of consecutive full turns after which the socket leaves epoll. Returning to epoll
+  /// allocates a registration, which is not worthwhile for a short burst.
+  private static final int FULL_TURNS_MIN = 2;
 
   /// The number of attempts to send into a full socket buffer before the rest of the batch is
   /// dropped. The event loop must not block, and a client retries if a response is lost.
@@ -46,6 +54,11 @@ public final class NativeUdpListener extends NativeListener {
   private final UdpLatencyProbe probe;
   private final TrustedProxies proxies;
   private final ClientPrefix bound;
+  private final Runnable poll = this::poll;
+  private final Runnable submitPoll = this::submitPoll;
+
+  /// The number of consecutive turns that have not emptied the socket.
+  private int fullTurns;
 
   private NativeUdpListener(
       DnsEventLoop loop,
@@ -116,26 +129,70 @@ public final class NativeUdpListener extends NativeListener {
 
   @Override
   public void handle(IoRegistration ignored, IoEvent event) {
-    for (int i = 0; i < BATCHES_PER_WAKEUP_MAX; i++) {
-      // A partial batch usually means that the socket is empty. If not, epoll reports it again.
-      if (answerBatch() < DatagramRing.SLOTS) {
-        return;
+    fullTurns = answerTurn() ? fullTurns + 1 : 0;
+    if (fullTurns == FULL_TURNS_MIN) {
+      fullTurns = 0;
+      leaveEpoll();
+      pollAgain();
+    }
+  }
+
+  /// Answers queries while epoll does not watch the socket, and returns to epoll once the socket is
+  /// empty. After any failure the polling continues, because the socket would otherwise stay
+  /// silent.
+  private void poll() {
+    boolean isWatched = false;
+    try {
+      if (fd().isOpen() && !answerTurn()) {
+        joinEpoll(loop.eventLoop());
+        isWatched = true;
+      }
+    } finally {
+      if (!isWatched && fd().isOpen()) {
+        pollAgain();
       }
     }
+  }
+
+  /// Schedules [#poll] for the event loop's next iteration. Netty runs each of its two task queues
+  /// until that queue is empty, so a task that resubmitted itself would starve the other sockets. A
+  /// timer would allocate.
+  private void pollAgain() {
+    ((SingleThreadEventLoop) loop.eventLoop()).executeAfterEventLoopIteration(submitPoll);
+  }
+
+  private void submitPoll() {
+    loop.eventLoop().execute(poll);
+  }
+
+  /// Answers queries until the socket is empty or the turn ends.
+  ///
+  /// @return whether more datagrams are probably waiting
+  private boolean answerTurn() {
+    int answered = 0;
+    while (answered < DATAGRAMS_PER_TURN) {
+      int wanted = probe.batchMax(DatagramRing.SLOTS);
+      // A partial batch usually means that the socket is empty. If not, epoll reports it again.
+      if (answerBatch(wanted) < wanted) {
+        return false;
+      }
+      answered += wanted;
+    }
+    return true;
   }
 
   /// Answers one batch of queued queries while the event loop is busy with other sockets.
   void answerWaiting() {
     if (fd().isOpen()) {
-      var _ = answerBatch();
+      var _ = answerBatch(probe.batchMax(DatagramRing.SLOTS));
     }
   }
 
   /// Receives and answers one batch.
   ///
   /// @return the number of datagrams received, or -1 if there were none
-  private int answerBatch() {
-    int received = ring.receive(fd().intValue(), probe.batchMax());
+  private int answerBatch(int wanted) {
+    int received = ring.receive(fd().intValue(), wanted);
     if (received <= 0) {
       int errno = ring.errno();
       if (errno != LinuxSyscalls.EAGAIN && errno != LinuxSyscalls.EINTR) {
@@ -204,7 +261,7 @@ public final class NativeUdpListener extends NativeListener {
 
   private void drainAndClose() {
     if (fd().isOpen()) {
-      for (int i = 0; i < BATCHES_PER_WAKEUP_MAX && answerBatch() > 0; i++) {}
+      var _ = answerTurn();
       close();
     }
   }

@@ -14,6 +14,7 @@ import io.swarmdns.transport.core.DnsEventLoop;
 import io.swarmdns.transport.core.FrontendCounters;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
 import io.swarmdns.transport.core.Listener;
+import io.swarmdns.transport.core.MessageLimits;
 import io.swarmdns.transport.core.MessageTap;
 import io.swarmdns.transport.core.NettyChannels;
 import io.swarmdns.transport.core.ProxyHeader;
@@ -37,7 +38,7 @@ import java.util.concurrent.TimeUnit;
 /// available. Responses use the socket's bound address as their source, so that address must not be
 /// a wildcard.
 public final class NettyUdpHandler extends ChannelInboundHandlerAdapter {
-  private static final int SLOTS = DatagramRing.SLOTS;
+  private static final int SLOTS = MessageLimits.UDP_BATCH_MAX;
   private static final long STOP_POLL_MILLIS = 20;
   private static final int STOP_POLLS_MAX = 10;
 

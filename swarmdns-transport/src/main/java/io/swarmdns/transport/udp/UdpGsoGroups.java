@@ -19,16 +19,30 @@ final class UdpGsoGroups {
   /// exceed the link's MTU.
   private static final int LENGTH_MAX = 1232;
 
-  // Per run: the first and last response, the receive header of the first query, and a hash that
-  // distinguishes the run from most others.
+  /// The maximum number of responses in a run. The kernel accepts 64 segments and 65,507 bytes per
+  /// message.
+  private static final int RUN_MAX = 65_507 / LENGTH_MAX;
+
+  private static final int BUCKET_BITS = 10;
+
+  /// The multiplier of Fibonacci hashing.
+  private static final long GOLDEN_RATIO = 0x9e37_79b9_7f4a_7c15L;
+
+  // Per run: the first and last response, the number of responses, the receive header of the first
+  // query, and a hash that distinguishes the run from most others.
   private final int[] first = new int[DatagramRing.SLOTS];
   private final int[] last = new int[DatagramRing.SLOTS];
+  private final int[] size = new int[DatagramRing.SLOTS];
   private final long[] firstHeader = new long[DatagramRing.SLOTS];
   private final long[] hash = new long[DatagramRing.SLOTS];
   private int count;
 
   // Per response: the next response in the same run.
   private final int[] next = new int[DatagramRing.SLOTS];
+
+  /// The newest run for each bucket of hashes. Entries are verified before use, so the table is
+  /// never cleared. A collision only splits a run.
+  private final short[] newestRun = new short[1 << BUCKET_BITS];
 
   private boolean gsoEnabled;
 
@@ -57,25 +71,28 @@ final class UdpGsoGroups {
     // address) XOR the length. For the same return path, equal hashes therefore imply equal
     // lengths.
     long its = Memory.getLong(Memory.getLong(header + DatagramRing.NAME_AT)) ^ length;
-    int run = gsoEnabled && length <= LENGTH_MAX ? find(its, header) : count;
-    if (run < count) {
+    int bucket = (int) ((its * GOLDEN_RATIO) >>> (Long.SIZE - BUCKET_BITS));
+    int run = newestRun[bucket];
+    if (gsoEnabled && length <= LENGTH_MAX && accepts(run, its, header)) {
       next[last[run]] = query;
+      size[run]++;
     } else {
+      run = count++;
+      newestRun[bucket] = (short) run;
       first[run] = query;
+      size[run] = 1;
       firstHeader[run] = header;
       hash[run] = its;
-      count++;
     }
     last[run] = query;
   }
 
-  /// Returns the index of the run that matches a response, or `count` if there is none.
-  private int find(long its, long header) {
-    int run = 0;
-    while (run < count && (hash[run] != its || !isSamePath(firstHeader[run], header))) {
-      run++;
-    }
-    return run;
+  /// Returns whether a response can be added to a run.
+  private boolean accepts(int run, long its, long header) {
+    return run < count
+        && hash[run] == its
+        && size[run] < RUN_MAX
+        && isSamePath(firstHeader[run], header);
   }
 
   private static boolean isSamePath(long one, long other) {

@@ -1,6 +1,8 @@
 package io.swarmdns.zone.answer;
 
+import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.store.ZoneVersion;
+import java.util.Objects;
 
 /// Prefetches the zone memory that a window of queries will need, for all the queries at once.
 ///
@@ -16,42 +18,51 @@ final class MemoryPrefetcher {
   /// in the zone and moving towards the apex. The lookup usually ends at one of these names.
   private static final int LABELS_MAX = 3;
 
+  // For each name to prefetch: the index of its query in the window, its hash and its bucket.
+  private final int[] queries;
+  private final long[] hashes;
+  private final long[] buckets;
+
   private long read; // prevents the JIT compiler from eliminating the reads
+
+  MemoryPrefetcher(int windowSize) {
+    queries = new int[windowSize * LABELS_MAX];
+    hashes = new long[queries.length];
+    buckets = new long[queries.length];
+  }
 
   /// Prefetches the memory for the first `count` queries of the window.
   void touch(QueryState[] window, int count) {
+    int names = collectNames(window, count);
     long seen = 0;
-    for (int i = 0; i < count; i++) {
-      var zone = window[i].zone;
-      if (zone != null) {
-        seen ^= buckets(zone, window[i]);
-      }
+    // The fewer instructions this loop has, the more of its cache misses overlap. Computing the
+    // addresses beforehand halves the time for NXDOMAIN queries.
+    for (int i = 0; i < names; i++) {
+      seen ^= Memory.getLong(buckets[i]);
     }
-    for (int i = 0; i < count; i++) {
-      var zone = window[i].zone;
-      if (zone != null) {
-        seen ^= nodes(zone, window[i]);
-      }
+    for (int i = 0; i < names; i++) {
+      seen ^= Objects.requireNonNull(window[queries[i]].zone).touchNode(hashes[i]);
     }
     read ^= seen;
   }
 
-  private static long buckets(ZoneVersion zone, QueryState pending) {
-    long seen = 0;
-    int end = end(zone, pending);
-    for (int label = first(zone, pending); label < end; label++) {
-      seen ^= zone.touchBucket(pending.query.name().hash(label));
+  /// Fills the arrays, and returns the number of names.
+  private int collectNames(QueryState[] window, int count) {
+    int names = 0;
+    for (int i = 0; i < count; i++) {
+      var pending = window[i];
+      var zone = pending.zone;
+      if (zone != null) {
+        int end = end(zone, pending);
+        for (int label = first(zone, pending); label < end; label++) {
+          queries[names] = i;
+          hashes[names] = pending.query.name().hash(label);
+          buckets[names] = zone.bucketAddress(hashes[names]);
+          names++;
+        }
+      }
     }
-    return seen;
-  }
-
-  private static long nodes(ZoneVersion zone, QueryState pending) {
-    long seen = 0;
-    int end = end(zone, pending);
-    for (int label = first(zone, pending); label < end; label++) {
-      seen ^= zone.touchNode(pending.query.name().hash(label));
-    }
-    return seen;
+    return names;
   }
 
   private static int first(ZoneVersion zone, QueryState pending) {

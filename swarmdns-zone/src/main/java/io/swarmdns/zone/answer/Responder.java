@@ -44,7 +44,7 @@ public final class Responder implements AutoCloseable {
   private final Epochs.Reader reader;
   private final QueryCounters counters;
   private final QueryState[] window = new QueryState[WINDOW];
-  private final MemoryPrefetcher readAhead = new MemoryPrefetcher();
+  private final MemoryPrefetcher readAhead = new MemoryPrefetcher(WINDOW);
   private final MessageWriter out = new MessageWriter();
   private final AddressRotation rotation = new AddressRotation(new SplittableRandom());
   private final Nsec3Prefetcher proofs;

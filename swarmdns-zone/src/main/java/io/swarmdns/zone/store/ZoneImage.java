@@ -126,27 +126,24 @@ final class ZoneImage {
     return nsec3;
   }
 
-  /// Prefetches the bucket at which the search for this hash starts. The cache misses of several
-  /// prefetches overlap, whereas consecutive searches would wait for memory one after another.
-  long touch(long hash) {
-    return Memory.getLong(bucket((int) hash));
+  /// Returns the address of the bucket at which the search for this hash starts.
+  long firstBucket(long hash) {
+    return bucket((int) hash);
   }
 
   /// Returns the first node that a search for this hash would compare, without reading the node.
-  /// Returns 0 if the bucket has no candidate.
+  /// Returns 0 if the bucket has no candidate. The loop has no branches, because the number of
+  /// entries is unpredictable, and a misprediction would delay the following prefetches.
   long candidate(long hash) {
-    long bucket = bucket((int) hash);
-    int tag = (int) (hash >>> 32);
-    for (int i = 0; i < BUCKET_ENTRIES; i++) {
+    long bucket = firstBucket(hash);
+    long found = 0;
+    for (int i = BUCKET_ENTRIES - 1; i >= 0; i--) {
       long entry = Memory.getLong(bucket + 8L * i);
-      if (entry == 0) {
-        return 0;
-      }
-      if ((int) (entry >>> 32) == tag) {
-        return nodeAt(entry);
-      }
+      long tagDifference = (entry ^ hash) >>> 32;
+      long matchMask = (tagDifference - 1) >> 63; // all ones if the tags are equal
+      found = (entry & matchMask) | (found & ~matchMask);
     }
-    return 0;
+    return found == 0 ? 0 : nodeAt(found);
   }
 
   /// Returns the node for a name relative to the apex, or 0 if there is none.

@@ -391,9 +391,15 @@ public final class ZoneVersion extends Counted {
     return image.find(hash, relativeName, length);
   }
 
-  /// Prefetches the hash bucket that [#find] will read. See [ZoneImage#touch].
+  /// Prefetches the hash bucket that [#find] will read.
   public long touchBucket(long hash) {
-    return image.touch(hash);
+    return Memory.getLong(bucketAddress(hash));
+  }
+
+  /// Returns the address of the hash bucket that [#find] will read.
+  @Internal
+  public long bucketAddress(long hash) {
+    return image.firstBucket(hash);
   }
 
   /// Prefetches the base image node that [#find] will probably return. Reads enough cache lines to
