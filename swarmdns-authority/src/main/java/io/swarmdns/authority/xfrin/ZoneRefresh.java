@@ -408,7 +408,7 @@ record ZoneRefresh(
   private boolean isSame(ZoneVersion local, ZoneVersion next) {
     return inlineSigned.isPresent()
         ? InlineSignedZone.hasSameData(local, next)
-        : local.serial() == next.serial() && PrivacyMark.isSameApartFromMark(local, next);
+        : PrivacyMark.isSameApartFromMark(local, next);
   }
 
   private static String author(TargetServer primary) {

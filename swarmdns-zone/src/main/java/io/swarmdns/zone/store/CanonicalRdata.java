@@ -1,8 +1,12 @@
 package io.swarmdns.zone.store;
 
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ParsedName;
 import io.swarmdns.zone.text.NameUse;
 import io.swarmdns.zone.text.RecordTable;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /// Converts RDATA to canonical form by lowercasing ("folding") the embedded domain names that
@@ -12,6 +16,9 @@ import java.util.Arrays;
 /// change the length. Malformed RDATA is never read past its end, and its names are folded as far
 /// as they can be parsed. Stateless.
 public final class CanonicalRdata {
+  private static final VarHandle WORDS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
+
   private CanonicalRdata() {}
 
   /// Returns whether RDATA of this type contains names that are lowercased in canonical form.
@@ -73,18 +80,27 @@ public final class CanonicalRdata {
   /// or malformed.
   private static int foldName(byte[] data, int from, int end) {
     int at = from;
-    while (at < end) {
-      int label = data[at++] & 0xff;
-      if (label == 0) {
-        return at;
+    int nameEnd = -1;
+    while (nameEnd < 0 && at < end) {
+      int label = data[at] & 0xff;
+      if (label > DomainName.LABEL_MAX || at + 1 + label > end) {
+        break;
       }
-      if (label > DomainName.LABEL_MAX || at + label > end) {
-        return -1;
-      }
-      for (int stop = at + label; at < stop; at++) {
-        data[at] = lower(data[at]);
-      }
+      at += 1 + label;
+      nameEnd = label == 0 ? at : -1;
     }
-    return -1;
+    lower(data, from, at);
+    return nameEnd;
+  }
+
+  /// Lowercases labels in place, eight bytes at a time. Length bytes are less than `A`.
+  private static void lower(byte[] data, int from, int to) {
+    int at = from;
+    for (; at + Long.BYTES <= to; at += Long.BYTES) {
+      WORDS.set(data, at, ParsedName.lowerCase((long) WORDS.get(data, at)));
+    }
+    for (; at < to; at++) {
+      data[at] = lower(data[at]);
+    }
   }
 }

@@ -47,6 +47,9 @@ public final class PrivacyMark {
 
   /// Returns whether two versions have the same content, regardless of their privacy.
   public static boolean isSameApartFromMark(ZoneVersion a, ZoneVersion b) {
+    if (a.serial() != b.serial()) {
+      return false; // Computing the digest of a transferred zone would read all its records.
+    }
     var marks = a.isPrivate() == b.isPrivate() ? List.<RRsetChange>of() : inversion(a);
     return DigestSum.after(a.digest(), marks).equals(b.digest());
   }
