@@ -36,8 +36,9 @@ import org.slf4j.LoggerFactory;
 public final class NativeUdpListener extends NativeListener {
   private static final Logger LOG = LoggerFactory.getLogger(NativeUdpListener.class);
 
-  /// The number of datagrams after which the event loop serves its other sockets, including TCP.
-  private static final int DATAGRAMS_PER_TURN = 256;
+  /// The maximum number of batches per turn. The event loop then serves its other sockets,
+  /// including TCP.
+  private static final int BATCHES_PER_TURN_MAX = 4;
 
   /// The number of consecutive full turns after which the socket leaves epoll. Returning to epoll
   /// allocates a registration, which is not worthwhile for a short burst.
@@ -169,14 +170,11 @@ public final class NativeUdpListener extends NativeListener {
   ///
   /// @return whether more datagrams are probably waiting
   private boolean answerTurn() {
-    int answered = 0;
-    while (answered < DATAGRAMS_PER_TURN) {
-      int wanted = probe.batchMax(DatagramRing.SLOTS);
+    for (int i = 0; i < BATCHES_PER_TURN_MAX; i++) {
       // A partial batch usually means that the socket is empty. If not, epoll reports it again.
-      if (answerBatch(wanted) < wanted) {
+      if (answerBatch() < DatagramRing.SLOTS) {
         return false;
       }
-      answered += wanted;
     }
     return true;
   }
@@ -184,15 +182,15 @@ public final class NativeUdpListener extends NativeListener {
   /// Answers one batch of queued queries while the event loop is busy with other sockets.
   void answerWaiting() {
     if (fd().isOpen()) {
-      var _ = answerBatch(probe.batchMax(DatagramRing.SLOTS));
+      var _ = answerBatch();
     }
   }
 
   /// Receives and answers one batch.
   ///
   /// @return the number of datagrams received, or -1 if there were none
-  private int answerBatch(int wanted) {
-    int received = ring.receive(fd().intValue(), wanted);
+  private int answerBatch() {
+    int received = ring.receive(fd().intValue(), probe.batchMax(DatagramRing.SLOTS));
     if (received <= 0) {
       int errno = ring.errno();
       if (errno != LinuxSyscalls.EAGAIN && errno != LinuxSyscalls.EINTR) {
@@ -261,7 +259,7 @@ public final class NativeUdpListener extends NativeListener {
 
   private void drainAndClose() {
     if (fd().isOpen()) {
-      var _ = answerTurn();
+      for (int i = 0; i < BATCHES_PER_TURN_MAX && answerBatch() > 0; i++) {}
       close();
     }
   }

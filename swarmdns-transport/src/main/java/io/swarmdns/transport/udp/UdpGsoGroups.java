@@ -23,6 +23,10 @@ final class UdpGsoGroups {
   /// message.
   private static final int RUN_MAX = 65_507 / LENGTH_MAX;
 
+  /// The distance from the end of a socket address to an IPv4 address, and also to the lower half
+  /// of an IPv6 address.
+  private static final int ADDRESS_FROM_END = 12;
+
   private static final int BUCKET_BITS = 10;
 
   /// The multiplier of Fibonacci hashing.
@@ -67,10 +71,8 @@ final class UdpGsoGroups {
   ///   path
   void add(int query, int length, long header) {
     next[query] = END;
-    // The hash is the first eight bytes of the socket address (family, port and, for IPv4, the
-    // address) XOR the length. For the same return path, equal hashes therefore imply equal
-    // lengths.
-    long its = Memory.getLong(Memory.getLong(header + DatagramRing.NAME_AT)) ^ length;
+    // For the same return path, equal hashes imply equal lengths.
+    long its = addressHash(header) ^ length;
     int bucket = (int) ((its * GOLDEN_RATIO) >>> (Long.SIZE - BUCKET_BITS));
     int run = newestRun[bucket];
     if (gsoEnabled && length <= LENGTH_MAX && accepts(run, its, header)) {
@@ -85,6 +87,13 @@ final class UdpGsoGroups {
       hash[run] = its;
     }
     last[run] = query;
+  }
+
+  /// Combines the family, the port, and the IPv4 address or the lower half of the IPv6 address.
+  private static long addressHash(long header) {
+    long name = Memory.getLong(header + DatagramRing.NAME_AT);
+    long end = name + Memory.getLong(header + DatagramRing.NAME_LENGTH_AT);
+    return Memory.getLong(name) ^ Memory.getLong(end - ADDRESS_FROM_END);
   }
 
   /// Returns whether a response can be added to a run.

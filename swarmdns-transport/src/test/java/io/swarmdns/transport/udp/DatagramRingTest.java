@@ -51,6 +51,16 @@ final class DatagramRingTest {
   }
 
   @Test
+  void aGsoMessageStaysWithinTheLargestDatagram() {
+    for (int i = 0; i < DatagramRing.SLOTS; i++) {
+      add(CLIENT, 1232);
+    }
+    assertEquals(2, ring.stage());
+    assertEquals(65_507 / 1232, ring.answers(0, 1));
+    assertEquals(DatagramRing.SLOTS, ring.answers(0, 2));
+  }
+
+  @Test
   void longAnswersAreSentWithoutGso() {
     add(CLIENT, 1300);
     add(CLIENT, 1300);
