@@ -111,10 +111,10 @@ class TsigKeysAndGrantsTest {
         List.of("b.", "transfer.example.org."), listed.stream().map(k -> k.getName()).toList());
     assertTrue(listed.stream().allMatch(each -> each.getSecret().isEmpty()));
 
-    assertTrue(!isAudited("key transfer.example.org.: its secret was shown"));
+    assertTrue(!isAudited("TSIG key transfer.example.org.: its secret was shown"));
     var shown = node.admin().showKey(named("transfer.example.org").build());
     assertEquals(made.getSecret(), shown.getSecret());
-    assertTrue(isAudited("key transfer.example.org.: its secret was shown"));
+    assertTrue(isAudited("TSIG key transfer.example.org.: its secret was shown"));
 
     node.admin().deleteKey(named("transfer.example.org").build());
     assertFails(
@@ -158,7 +158,7 @@ class TsigKeysAndGrantsTest {
     assertEquals(
         "", put(PutKeysRequest.newBuilder().setReplace(true), another).getFirst().getRefused());
     assertEquals(32, node.admin().showKey(named("a").build()).getSecret().size());
-    assertTrue(isAudited("key a. replaced"));
+    assertTrue(isAudited("TSIG key a. replaced"));
     assertFails(
         Status.Code.INVALID_ARGUMENT,
         "contains 0 TSIG keys",

@@ -33,12 +33,14 @@ import picocli.CommandLine.Option;
       "  swarmctl audit --author alice --zone example.org -o json"
     })
 public final class AuditCommand extends SwarmCommand {
-  private static final Columns<AuditEntry> COLUMNS =
+  private final ChangeSummaries summaries = new ChangeSummaries();
+
+  private final Columns<AuditEntry> columns =
       Columns.<AuditEntry>none()
           .with("TIME", "time", entry -> Cells.time(entry.getTimeMillis()))
           .with("AUTHOR", "author", AuditEntry::getAuthor)
           .with("NODE", "node", entry -> Cells.orNull(entry.getNode()))
-          .with("CHANGE", "what", AuditCommand::what)
+          .with("CHANGE", "what", this::what)
           .with("COMMENT", "comment", entry -> Cells.orNull(entry.getComment()))
           .withDetail(
               "ZONES",
@@ -97,8 +99,17 @@ public final class AuditCommand extends SwarmCommand {
             .setOrigin(view.optionalZone(zone))
             .setLimit(limit)
             .build();
-    var reply = session.cluster().call(admin -> admin.getAudit(request));
-    session.list(COLUMNS, "changes", "no matching changes", reply.getEntriesList());
+    var reply =
+        session
+            .cluster()
+            .call(admin -> {
+              var page = admin.getAudit(request);
+              if (!session.isJson()) {
+                summaries.read(admin, page.getEntriesList());
+              }
+              return page;
+            });
+    session.list(columns, "changes", "no matching changes", reply.getEntriesList());
     if (reply.getMore()) {
       session.print("older entries are omitted; use --limit or --until to see them");
     }
@@ -109,10 +120,18 @@ public final class AuditCommand extends SwarmCommand {
     return time == null ? 0 : Math.max(0, time.toEpochMilli());
   }
 
-  private static List<String> what(AuditEntry entry) {
+  private List<String> what(AuditEntry entry) {
     return Stream.concat(
-            entry.getZonesList().stream().map(AuditCommand::text), entry.getSettingsList().stream())
+            entry.getZonesList().stream().map(zone -> text(entry, zone)),
+            entry.getSettingsList().stream())
         .toList();
+  }
+
+  private String text(AuditEntry entry, AuditedZone zone) {
+    return summaries
+        .of(entry, zone)
+        .map(summary -> "changed " + zone.getOrigin() + ": " + summary)
+        .orElseGet(() -> text(zone));
   }
 
   private static String text(AuditedZone zone) {

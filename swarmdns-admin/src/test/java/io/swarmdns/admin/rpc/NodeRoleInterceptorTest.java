@@ -172,7 +172,7 @@ class NodeRoleInterceptorTest {
     assertFalse(primary.state.settings().isGuarded());
     assertFalse(backup.admin().createToken(token()).getToken().isEmpty());
     assertEquals(
-        "who may open the socket of any node is an owner",
+        "every user of any node's admin socket is an owner",
         primary.admin().getAudit(AuditRequest.getDefaultInstance()).getEntriesList().stream()
             .flatMap((AuditEntry entry) -> entry.getSettingsList().stream())
             .filter(change -> change.contains("socket"))

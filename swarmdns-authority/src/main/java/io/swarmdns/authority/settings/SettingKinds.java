@@ -89,7 +89,7 @@ public final class SettingKinds {
               .notExported(OF_NODES);
       case TOKEN ->
           new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
-              .audit((_, now) -> SettingTexts.token(now), "token %s removed")
+              .audit((_, now) -> SettingTexts.token(now), "join token %s removed")
               .notExported(OF_NODES);
       case ADMIN ->
           new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
@@ -117,12 +117,12 @@ public final class SettingKinds {
                   AccessWidening::apiKey);
       case ISSUER ->
           new SettingKind(Restore.NEVER, FeatureLevel.ISSUER_REPLACED)
-              .audit("certificates are issued by another key", "")
+              .audit("the key that issues certificates was replaced", "")
               .notExported(OF_CA);
       // Without the saved level, jobs would rewrite restored data in an older format.
       case FEATURE_LEVEL ->
           new SettingKind(Restore.AS_SAVED, FeatureLevel.FIRST)
-              .audit((_, now) -> "feature level " + now.getFeatureLevel(), "")
+              .audit((_, now) -> "the feature level is now " + now.getFeatureLevel(), "")
               .notExported(STATUS);
       // The restored deleted zones have stamps of this time.
       case CLUSTER_TIME ->
@@ -138,7 +138,7 @@ public final class SettingKinds {
           new SettingKind(Restore.NEWEST, FeatureLevel.GRANT_NUMBERS).notExported(STATUS);
       case COOKIE_SECRETS ->
           new SettingKind(Restore.AS_SAVED, FeatureLevel.FIRST)
-              .audit("secrets of DNS cookies renewed", "")
+              .audit("the DNS cookie secret was renewed", "")
               .notExported(GENERATED);
       case PLACED_GROUP ->
           new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
@@ -149,7 +149,9 @@ public final class SettingKinds {
           new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
               .named(SettingKinds::isZone)
               .ownedBy(SettingKey::getName, Lifetime.INDEPENDENT)
-              .audit((_, now) -> SettingTexts.placed(now), "zone %s is in group 0, or gone")
+              .audit(
+                  (_, now) -> SettingTexts.placed(now),
+                  "zone %s was deleted, or moved to placement group 0")
               .notExported(OF_NODES);
       case LOST_ZONE ->
           new SettingKind(Restore.AS_SAVED, FeatureLevel.LOST_ZONES)
@@ -174,7 +176,7 @@ public final class SettingKinds {
                       SettingTexts.zone(
                           now,
                           "has the ignore patterns " + now.getIgnoredRecords().getPatternsList()),
-                  "zone %s has no ignore patterns any longer")
+                  "zone %s no longer has ignore patterns")
               .exported(
                   SettingExports::ignored,
                   called("zone"),
@@ -185,7 +187,7 @@ public final class SettingKinds {
               .named(SettingKinds::isZone)
               .ownedBy(SettingKey::getName, Lifetime.RETAINED)
               .affects(Effect.EDITS)
-              .audit(SettingTexts::delegation, "zone %s has no managed delegation any longer")
+              .audit(SettingTexts::delegation, "zone %s no longer has a managed delegation")
               .exported(
                   SettingExports::delegation,
                   called("zone"),
@@ -193,7 +195,7 @@ public final class SettingKinds {
                   AccessWidening.NEVER);
       case BACKUP_RECIPIENT ->
           new SettingKind(Restore.REVOCABLE, FeatureLevel.FIRST)
-              .audit("recipient %s of backups added", "recipient %s of backups removed")
+              .audit("backup recipient %s added", "backup recipient %s removed")
               .exported(
                   SettingExports::recipient,
                   called("backup recipient"),
@@ -207,11 +209,11 @@ public final class SettingKinds {
           new SettingKind(Restore.NEVER, FeatureLevel.VAULT_STATES).notExported(STATUS);
       case BACKUP_DRILL ->
           new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
-              .audit("restoring the backups was tried", "")
+              .audit("a restore from the backups was tested", "")
               .notExported(STATUS);
       case TSIG_KEY ->
           new SettingKind(Restore.REVOCABLE, FeatureLevel.FIRST)
-              .audit(SettingTexts::key, "key %s deleted")
+              .audit(SettingTexts::key, "TSIG key %s deleted")
               .exported(
                   SettingExports::key,
                   called("TSIG key"),
@@ -227,7 +229,7 @@ public final class SettingKinds {
                   it -> it.getGrant().getZonesList())
               .audit(
                   (_, now) ->
-                      SettingTexts.grant(now) + " made: " + SettingTexts.terms(now.getGrant()),
+                      SettingTexts.grant(now) + " created: " + SettingTexts.terms(now.getGrant()),
                   it -> SettingTexts.grant(it) + " revoked: " + SettingTexts.terms(it.getGrant()))
               .exported(
                   SettingExports::grant, _ -> "grant", AccessRole::ofGrant, AccessWidening::grant);
@@ -237,7 +239,7 @@ public final class SettingKinds {
                   withName("secondary %s"),
                   SettingKinds::secondaryKeys,
                   it -> it.getSecondary().getZonesList())
-              .audit(SettingTexts::secondary, "secondary %s removed")
+              .audit(SettingTexts::secondary, "secondary server %s removed")
               .exported(
                   SettingExports::secondary,
                   called("secondary"),
@@ -285,7 +287,7 @@ public final class SettingKinds {
                       SettingTexts.zone(
                           now,
                           "has the metadata " + new MetadataEntries(now.getZoneMetadata()).all()),
-                  "zone %s has no metadata any longer")
+                  "zone %s no longer has metadata")
               .exported(
                   SettingExports::metadata,
                   called("zone"),
@@ -297,8 +299,8 @@ public final class SettingKinds {
               .audit(
                   (_, now) ->
                       SettingTexts.zone(
-                          now, "follows its file at " + now.getFollowedZone().getNode()),
-                  "zone %s follows no file any longer")
+                          now, "is loaded from a file on node " + now.getFollowedZone().getNode()),
+                  "zone %s is no longer loaded from a file")
               .notExported(OF_NODES);
       case PRIMARY_SOURCE ->
           new SettingKind(Restore.AS_SAVED, FeatureLevel.TRANSFERS)
@@ -308,7 +310,7 @@ public final class SettingKinds {
                   SettingTexts::secondaryZone,
                   it -> Stream.of(it.getPrimarySource().getKey()),
                   _ -> List.of())
-              .audit(SettingTexts::source, "zone %s comes from no primary any longer")
+              .audit(SettingTexts::source, "zone %s is no longer a secondary zone")
               .exported(
                   SettingExports::primaries,
                   called("zone"),
@@ -318,7 +320,7 @@ public final class SettingKinds {
           new SettingKind(Restore.AS_SAVED, FeatureLevel.TRANSFERS)
               .named(SettingKinds::isZone)
               .ownedBy(SettingKey::getName, Lifetime.INDEPENDENT)
-              .audit((_, now) -> SettingTexts.catalog(now), "catalog %s is not followed any longer")
+              .audit((_, now) -> SettingTexts.catalog(now), "catalog %s is no longer consumed")
               .exported(
                   SettingExports::followedCatalog,
                   called("zone"),
@@ -332,7 +334,7 @@ public final class SettingKinds {
                   _ -> List.of())
               .signsWith(
                   withName("catalog template %s"), it -> it.getCatalogTemplate().getSigningPolicy())
-              .audit("template %s of catalogs set", "template %s of catalogs removed")
+              .audit("catalog template %s set", "catalog template %s removed")
               .exported(
                   SettingExports::template,
                   called("catalog template"),
@@ -347,7 +349,7 @@ public final class SettingKinds {
                   withName("catalog %s"),
                   _ -> Stream.empty(),
                   it -> it.getOfferedCatalog().getZonesList())
-              .audit("catalog %s lists this swarm's zones", "catalog %s is not kept any longer")
+              .audit("catalog %s lists this cluster's zones", "catalog %s is no longer produced")
               .exported(
                   SettingExports::offeredCatalog,
                   called("catalog"),
@@ -358,7 +360,7 @@ public final class SettingKinds {
           new SettingKind(Restore.NEWEST, FeatureLevel.SIGNING)
               .ownedBy(SettingKey::getName, Lifetime.RETAINED)
               .affects(Effect.EDITS)
-              .audit(SettingTexts::signed, "zone %s is signed no longer")
+              .audit(SettingTexts::signed, "zone %s is no longer signed")
               .exported(
                   SettingExports::signing,
                   called("zone"),
@@ -379,7 +381,7 @@ public final class SettingKinds {
       case SIGNING_POLICY ->
           new SettingKind(Restore.NEWEST, FeatureLevel.SIGNING)
               .affects(Effect.EDITS)
-              .audit("policy %s for signing set", "policy %s for signing removed")
+              .audit("signing policy %s set", "signing policy %s removed")
               .exported(
                   SettingExports::signingPolicy,
                   called("signing policy"),
@@ -409,7 +411,7 @@ public final class SettingKinds {
                           it.getZoneProtection().getExemptKeysList().stream(),
                           it.getZoneProtection().getControllerKeysList().stream()),
                   _ -> List.of())
-              .audit(Protection::describeChange, "zone %s has no protection settings any longer")
+              .audit(Protection::describeChange, "zone %s no longer has protection settings")
               .exported(
                   SettingExports::protection,
                   called("zone"),
@@ -421,7 +423,7 @@ public final class SettingKinds {
               .affects(Effect.EDITS)
               .audit(
                   (_, now) -> Protection.describeSuspension(now),
-                  "zone %s guard is no longer suspended")
+                  "zone %s has a guard back in force after its suspension")
               .notExported(STATUS);
       // An earlier certificate might have expired.
       case TLS_CERTIFICATE ->

@@ -33,9 +33,9 @@ final class SettingTexts {
     return "placement group "
         + name(setting)
         + (group.hasRecovery()
-            ? " recovered at " + group.getNodes(0)
+            ? " was recovered on node " + group.getNodes(0)
             : " is held by " + String.join(", ", group.getNodesList()))
-        + (group.getFull() ? ", and has no room for new zones" : "");
+        + (group.getFull() ? ", and is too full for new zones" : "");
   }
 
   static String view(Optional<Setting> before, Setting now) {
@@ -95,15 +95,15 @@ final class SettingTexts {
               Instant.ofEpochMilli(key.getSessionExpiresMillis()));
     }
     return switch (key.getPurpose()) {
-      case LINK -> "a link to the page made";
-      case SESSION -> "signed in to the page as " + lowerCase(key.getLevel());
+      case LINK -> "a sign-in link for the web page was created";
+      case SESSION -> "signed in to the web page as " + lowerCase(key.getLevel());
       case PROGRAM, UNRECOGNIZED ->
-          "API key " + key.getName() + " made: " + lowerCase(key.getLevel());
+          "API key " + key.getName() + " created: " + lowerCase(key.getLevel());
     };
   }
 
   static String key(Optional<Setting> before, Setting now) {
-    return "key "
+    return "TSIG key "
         + name(now)
         + before
             .map(old ->
@@ -111,7 +111,7 @@ final class SettingTexts {
                         && old.getTsigKey().getAlgorithm().equals(now.getTsigKey().getAlgorithm())
                     ? ": its secret was shown"
                     : " replaced")
-            .orElse(" made");
+            .orElse(" created");
   }
 
   static String delegation(Optional<Setting> before, Setting now) {
@@ -129,14 +129,14 @@ final class SettingTexts {
     }
     var then = before.get().getSignedZone();
     if (then.getEnding() != now.getEnding()) {
-      return "signing of zone " + name + (now.getEnding() ? " is to end" : " is to go on");
+      return "signing of zone " + name + (now.getEnding() ? " is ending" : " is no longer ending");
     }
     if (!manualKeys(then).equals(manualKeys(now))) {
       return now.getManual()
           ? "the DNSSEC keys of zone " + name + " are set to " + manualKeys(now)
           : "the DNSSEC keys of zone " + name + " are managed automatically";
     }
-    return now.getKeysCount() > then.getKeysCount() ? "zone " + name + " has another key" : "";
+    return now.getKeysCount() > then.getKeysCount() ? "zone " + name + " has a new DNSSEC key" : "";
   }
 
   private static List<String> manualKeys(SignedZone zone) {
@@ -158,7 +158,7 @@ final class SettingTexts {
     return "catalog "
         + name(setting)
         + (removals == 0
-            ? " is followed"
+            ? " is consumed"
             : " may delete " + Plural.of(removals, "zone") + " at once");
   }
 
@@ -173,25 +173,27 @@ final class SettingTexts {
     var now = setting.getPrimarySource();
     boolean isNew =
         before.filter(known -> known.getPrimarySource().getGiven() == now.getGiven()).isEmpty();
-    return isNew ? zone(setting, "comes from " + String.join(", ", now.getAddressesList())) : "";
+    return isNew
+        ? zone(setting, "is transferred from " + String.join(", ", now.getAddressesList()))
+        : "";
   }
 
   static String policy(Optional<Setting> old, Setting setting) {
     var before = old.orElse(Setting.getDefaultInstance()).getSwarm();
     var now = setting.getSwarm();
     if (before.getBackupsAsked() != now.getBackupsAsked()) {
-      return "a backup was asked for";
+      return "a backup was requested";
     }
     if (before.getHmacMd5Allowed() != now.getHmacMd5Allowed()) {
       return "hmac-md5 TSIG keys are " + (now.getHmacMd5Allowed() ? "allowed" : "denied");
     }
     if (before.getWantedVoters() != now.getWantedVoters()) {
-      return "the wanted number of voters is " + now.getWantedVoters();
+      return "the target number of voters is " + now.getWantedVoters();
     }
     if (before.getGuarded() != now.getGuarded()) {
       return now.getGuarded()
-          ? "witnesses and backup nodes change nothing beyond themselves"
-          : "who may open the socket of any node is an owner";
+          ? "the admin sockets of witnesses and backup nodes can change only their own node"
+          : "every user of any node's admin socket is an owner";
     }
     if (!before.getZoneDefaults().equals(now.getZoneDefaults())) {
       var defaults = now.getZoneDefaults();
@@ -205,7 +207,7 @@ final class SettingTexts {
                   + " protected by default")
           + defaultSigning(before.getZoneDefaults(), defaults);
     }
-    return "new zones go into "
+    return "new zones are placed in "
         + (now.getPlacedGroups() == 0 ? "group 0" : Plural.of(now.getPlacedGroups(), "group"))
         + (now.getCopies() == 0 ? "" : ", on " + Plural.of(now.getCopies(), "node") + " each");
   }
@@ -231,15 +233,15 @@ final class SettingTexts {
     }
     return before.get().getNode().getDraining() == now.getDraining()
         ? "" // only the node's key was recorded
-        : "node " + name + (now.getDraining() ? " drains" : " is in service");
+        : "node " + name + (now.getDraining() ? " is draining" : " is back in service");
   }
 
   static String token(Setting setting) {
     var token = setting.getToken();
-    return "token "
+    return "join token "
         + name(setting)
         + (token.getUsedByNode().isEmpty()
-            ? " made, for a " + lowerCase(token.getRole())
+            ? " created, with the role " + lowerCase(token.getRole())
             : " used by " + token.getUsedByNode());
   }
 
@@ -249,7 +251,7 @@ final class SettingTexts {
         ? ""
         : "administrator "
             + name(setting)
-            + " made: "
+            + " created: "
             + lowerCase(policy.getLevel())
             + (policy.getZonesCount() == 0
                 ? ""
@@ -302,7 +304,7 @@ final class SettingTexts {
             .flatMap(old -> old.getSecondary().getZonesList().stream())
             .filter(zone -> !kept.isEmpty() && !kept.contains(zone))
             .toList();
-    return "secondary "
+    return "secondary server "
         + name(now)
         + (before.isEmpty() ? " added" : " changed")
         + zones(server.getZonesList())
@@ -318,7 +320,7 @@ final class SettingTexts {
     return before
         .filter(
             old -> !old.getBackupSigner().getEd25519().equals(now.getBackupSigner().getEd25519()))
-        .map(_ -> "backups are signed by another key")
+        .map(_ -> "the key that signs backups was replaced")
         .orElse("");
   }
 

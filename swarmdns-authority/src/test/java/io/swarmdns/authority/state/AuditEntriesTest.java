@@ -44,7 +44,7 @@ class AuditEntriesTest {
     var now = setting.setSecondary(Secondary.newBuilder().addZones("a.test.")).build();
     var before = setting.setSecondary(now.getSecondary().toBuilder().addZones("b.test.")).build();
     assertEquals(
-        "secondary 192.0.2.1 changed; zones a.test.; removed zones b.test.",
+        "secondary server 192.0.2.1 changed; zones a.test.; removed zones b.test.",
         SettingKinds.of(SettingKey.Kind.SECONDARY).changed.of(Optional.of(before), now));
   }
 }

@@ -92,7 +92,7 @@ class ViewCommandsIT {
     assertFalse(run("record search 10.0.0.2 --view lab").contains(OFFICE));
     assertContains(inOffice("zone diff example.org"), "+example.org.");
     assertContains(inOffice("zone history example.org web A"), "edited");
-    assertContains(inOffice("audit --zone example.org"), OFFICE + " edited");
+    assertContains(inOffice("audit --zone example.org"), "changed " + OFFICE + ": ");
   }
 
   private void exportAndApply() throws Exception {

@@ -1,0 +1,115 @@
+package io.swarmdns.ctl.swarm;
+
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.swarmdns.proto.AdminGrpc.AdminBlockingV2Stub;
+/// Describes the records that the edits in the audit log have changed. The audit log has no
+// records,
+/// so they are read from each zone's history, which the node restricts to the entries that the
+/// caller may read.
+import io.swarmdns.proto.AuditEntry;
+import io.swarmdns.proto.AuditedZone;
+import io.swarmdns.proto.DiffRequest;
+import io.swarmdns.proto.HistoryEntry;
+import io.swarmdns.proto.HistoryRequest;
+import io.swarmdns.system.Plural;
+import io.swarmdns.zone.name.ZoneId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+final class ChangeSummaries {
+  /// The audit log must stay available while a placement group is unreachable.
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+  private static final int HISTORY_ENTRIES_MAX = 1_000;
+  private static final int RRSETS_MAX = 3;
+
+  private record Edit(AuditEntry entry, AuditedZone zone) {}
+
+  private final Map<String, List<HistoryEntry>> histories = new HashMap<>();
+  private final Map<Edit, String> summaries = new HashMap<>();
+
+  /// Reads the summaries of these entries, as far as the timeout allows.
+  void read(AdminBlockingV2Stub node, List<AuditEntry> entries) throws InterruptedException {
+    var admin = node.withDeadlineAfter(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    for (var entry : entries) {
+      for (var zone : entry.getZonesList()) {
+        if (entry.getRoutine() || zone.getRrsetsChanged() == 0) {
+          continue;
+        }
+        try {
+          read(admin, new Edit(entry, zone));
+        } catch (StatusException e) {
+          if (e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) {
+            return;
+          }
+          histories.put(zone.getOrigin(), List.of()); // The history is gone or denied.
+        }
+      }
+    }
+  }
+
+  /// Returns a summary such as `www A 192.0.2.1 -> 192.0.2.2`, if the change is in the history.
+  Optional<String> of(AuditEntry entry, AuditedZone zone) {
+    return Optional.ofNullable(summaries.get(new Edit(entry, zone)));
+  }
+
+  private void read(AdminBlockingV2Stub admin, Edit edit)
+      throws StatusException, InterruptedException {
+    String origin = edit.zone().getOrigin();
+    var history = history(admin, origin);
+    // A serial can repeat after a deletion, and GetDiff selects its newest occurrence.
+    var change =
+        history.stream()
+            .filter(entry -> entry.getSerial() == edit.zone().getSerial())
+            .findFirst()
+            .filter(entry -> entry.getRequestId().equals(edit.entry().getRequestId()))
+            .filter(entry -> entry.getRrsetsAuthored() > 0);
+    if (change.isEmpty()) {
+      return;
+    }
+    int count = change.get().getRrsetsAuthored();
+    var rrsets =
+        count > RRSETS_MAX
+            ? List.<String>of()
+            : DiffSummary.of(diff(admin, edit.zone()), ZoneId.parse(origin).origin());
+    // The counts differ if a comment or the SOA record has changed.
+    summaries.put(
+        edit, rrsets.size() == count ? String.join(", ", rrsets) : Plural.of(count, "RRset"));
+  }
+
+  private List<HistoryEntry> history(AdminBlockingV2Stub admin, String origin)
+      throws StatusException {
+    var history = histories.get(origin);
+    if (history == null) {
+      var request = HistoryRequest.newBuilder().setOrigin(origin).setPageSize(HISTORY_ENTRIES_MAX);
+      history = admin.getHistory(request.build()).getEntriesList();
+      histories.put(origin, history);
+    }
+    return history;
+  }
+
+  /// Returns no lines if the diff is incomplete.
+  private static List<String> diff(AdminBlockingV2Stub admin, AuditedZone zone)
+      throws StatusException, InterruptedException {
+    var request =
+        DiffRequest.newBuilder()
+            .setOrigin(zone.getOrigin())
+            .setFromSerial(zone.getSerialBefore())
+            .setToSerial(zone.getSerial())
+            .setWithoutWarnings(true);
+    var lines = new ArrayList<String>();
+    boolean isComplete = true;
+    var pieces = admin.getDiff(request.build());
+    for (var piece = pieces.read(); piece != null; piece = pieces.read()) {
+      isComplete &= !piece.getSummary().getLinesLeftOut();
+      piece.getLines().lines().forEach(lines::add);
+    }
+    return isComplete ? lines : List.of();
+  }
+}
