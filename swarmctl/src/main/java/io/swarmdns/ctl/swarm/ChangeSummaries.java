@@ -3,10 +3,6 @@ package io.swarmdns.ctl.swarm;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingV2Stub;
-/// Describes the records that the edits in the audit log have changed. The audit log has no
-// records,
-/// so they are read from each zone's history, which the node restricts to the entries that the
-/// caller may read.
 import io.swarmdns.proto.AuditEntry;
 import io.swarmdns.proto.AuditedZone;
 import io.swarmdns.proto.DiffRequest;
@@ -22,6 +18,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
+/// Describes the records that the edits in the audit log have changed. The audit log has no
+/// records, so they are read from each zone's history, which the node restricts to the entries that
+/// the caller may read.
 final class ChangeSummaries {
   /// The audit log must stay available while a placement group is unreachable.
   private static final Duration TIMEOUT = Duration.ofSeconds(2);

@@ -56,8 +56,8 @@ import org.junit.jupiter.api.condition.OS;
 
 /// Tests the transitions of a UDP socket between epoll and polling.
 ///
-/// A flood must keep the socket full on any machine. The event loop therefore sends it itself: each
-/// batch, it sends as many new queries as it has answered.
+/// A flood must keep the socket full on any machine. The event loop therefore sends it itself:
+/// after each batch, it sends as many new queries as it has answered.
 @EnabledOnOs(OS.LINUX)
 @Tag("slow")
 @Timeout(600) // JIT compilation can take minutes on a busy machine
