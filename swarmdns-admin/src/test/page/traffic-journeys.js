@@ -19,11 +19,23 @@ test("the traffic of a zone leads to the deletion of a name that is still querie
   await click("Show the change");
   await see("192.0.2.8");
   await confirm("Close");
-  await page.getByRole("img", { name: "Queries per minute" }).press("ArrowLeft");
-  await page.getByRole("status").getByText("▲ Serial").first().waitFor();
+  const chart = page.getByRole("img", { name: "Queries over time" });
+  // The zone is new, so the chart has only a few intervals, and one of them has its changes.
+  const mark = page.getByRole("status").getByText("● Serial");
+  for (let i = 0; i < 10 && (await mark.count()) === 0; i++) await chart.press("ArrowLeft");
+  await mark.first().waitFor();
   await page.getByText("Show as a table").click();
   await page.getByRole("columnheader", { name: "No such name" }).waitFor();
   await look("traffic");
+});
+
+test("a long period is fitted to the minutes that have data", async () => {
+  const refined = page.waitForResponse(/stats\?since=\d+m$/);
+  await click("Month");
+  assert.equal((await (await refined).json()).step_seconds, 60);
+  await page.getByRole("button", { name: "Month", pressed: true }).waitFor();
+  await page.getByText("Show as a table").click();
+  assert.ok((await page.locator(".chart tbody tr").count()) < 10);
 });
 
 test("the record table is sorted and filtered by usage", async () => {

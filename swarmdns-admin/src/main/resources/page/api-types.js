@@ -55,4 +55,12 @@
  *   vaults?: Vault[], drill?: import("./backup-periods.js").Drill }} Backups
  */
 
+/**
+ * @typedef {{ time_millis: string, queries: string, responses: Record<string, string> }} TrafficInterval
+ * @typedef {{ time_millis: string, serial: number, author: string, comment: string, origin?: string }} ChangeMark
+ * @typedef {{ queries: string, since_millis: string, until_millis: string, step_seconds: number,
+ *   responses: Record<string, string>, intervals: TrafficInterval[], changes: ChangeMark[],
+ *   coverage: { since_millis: string, missing_nodes: string[] } }} Traffic
+ */
+
 export {};

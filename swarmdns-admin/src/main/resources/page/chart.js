@@ -1,18 +1,27 @@
 // A stacked chart of query rates over time, with the zone's changes on its time axis.
+// @ts-nocheck
 
 import { h, put, svg, table } from "./dom.js";
-import { count, moment, number, rate } from "./words.js";
+import { startOf } from "./traffic-period.js";
+import { bare, count, moment, number, rate } from "./words.js";
 
 const HEIGHT = 260;
-const MARGIN = { top: 24, right: 8, bottom: 38, left: 44 };
+const MARGIN = { top: 28, right: 4, bottom: 22, left: 40 };
 const MINUTE = 60_000;
 const DAY = 1440 * MINUTE;
-const COLUMN_PIXELS_MIN = 2;
-const TICK_PIXELS_MIN = 72;
-const TICK_MINUTES = [5, 10, 15, 30, 60, 120, 180, 360, 720, ...[1, 2, 4, 7, 14, 28].map((n) => n * 1440)];
+const COLUMN_PIXELS_MIN = 6;
+const TICK_PIXELS_MIN = 84;
+const RATE_TICK_PIXELS_MIN = 30;
+const TICK_MINUTES = [1, 2, 5, 10, 15, 30, 60, 120, 180, 360, 720, ...[1, 2, 4, 7, 14, 28].map((n) => n * 1440)];
 const TABLE_ROWS_MAX = 60;
 
-/** The layers from the bottom up, each with the responses that it includes. */
+/** A few queries at the start of an interval would otherwise appear as a peak. */
+const RATE_MILLIS_MIN = 15_000;
+
+/** From this peak of queries per minute, the chart shows queries per second. */
+const PER_SECOND_PEAK_MIN = 300;
+
+/** The layers from the top down, each with the responses that it includes. */
 const LAYERS = [
   { id: "answered", label: "Answered", responses: ["noerror", "referral", "truncated"] },
   { id: "nodata", label: "No such type", responses: ["nodata"] },
@@ -24,9 +33,11 @@ const sum = (numbers) => numbers.reduce((total, each) => total + each, 0);
 const byLayer = (counts) => LAYERS.map(({ responses }) => sum(responses.map((name) => Number(counts[name]))));
 const format = (millis, options) => new Date(Number(millis)).toLocaleString("en-GB", options);
 
+const changesOf = (traffic) => traffic.changes.filter(({ time_millis }) => time_millis >= startOf(traffic));
+
 /** Divides the period into at most `max` columns of whole intervals. Rates are per minute. */
 function columnsOf(traffic, max) {
-  const [since, until, step] = [traffic.since_millis, traffic.until_millis, traffic.step_seconds * 1000].map(Number);
+  const [since, until, step] = [startOf(traffic), traffic.until_millis, traffic.step_seconds * 1000].map(Number);
   const first = since - (since % step);
   const length = step * Math.ceil((until - first + 1) / step / max);
   const columns = Array.from({ length: Math.floor((until - first) / length) + 1 }, (_, i) => ({
@@ -35,23 +46,23 @@ function columnsOf(traffic, max) {
     counts: LAYERS.map(() => 0),
     changes: [],
   }));
-  const at = (millis) => columns[Math.floor((millis - first) / length)] ?? columns.at(-1);
+  const at = (millis) => columns[Math.floor((millis - first) / length)] ?? columns.at(millis < first ? 0 : -1);
   for (const { time_millis, responses } of traffic.intervals) {
     const column = at(time_millis);
     column.counts = byLayer(responses).map((queries, i) => queries + column.counts[i]);
   }
-  for (const change of traffic.changes) at(change.time_millis).changes.push(change);
+  for (const change of changesOf(traffic)) at(change.time_millis).changes.push(change);
   return columns.map((column) => ({
     ...column,
     isObserved: column.to > traffic.coverage.since_millis || sum(column.counts) > 0,
-    rates: column.counts.map((queries) => queries / Math.max(1, (column.to - column.from) / MINUTE)),
+    rates: column.counts.map((queries) => (queries * MINUTE) / Math.max(RATE_MILLIS_MIN, column.to - column.from)),
   }));
 }
 
-/** Returns up to six round values, from zero to at least the peak. */
-function rateTicks(peak) {
-  const magnitude = 10 ** Math.floor(Math.log10(peak / 5));
-  const step = [1, 2, 5, 10].map((factor) => factor * magnitude).find((each) => 5 * each >= peak);
+/** Returns round values from zero to at least the peak, in at most `max` steps. */
+function rateTicks(peak, max) {
+  const magnitude = 10 ** Math.floor(Math.log10(peak / max));
+  const step = [1, 2, 2.5, 5, 10, 20].map((factor) => factor * magnitude).find((each) => max * each >= peak);
   return Array.from({ length: Math.ceil(peak / step) + 1 }, (_, i) => i * step);
 }
 
@@ -78,31 +89,44 @@ function timeTicks(from, to, max) {
   return ticks;
 }
 
-function details({ from, to, counts, rates, isObserved }, changes) {
-  const layer = ({ id, label }, i) => h("div.value", h(`i.swatch.${id}`), label, h("b", `${rate(rates[i])}/min`));
+function details({ from, to, counts, rates, isObserved }, changes, unit) {
+  const layer = ({ id, label }, i) => h("div.value", h(`i.swatch.${id}`), label, h("b", `${rate(rates[i] / unit.divisor)}/${unit.symbol}`));
   return [
     h("b", `${moment(from)} to ${to - from < DAY ? format(to, { timeStyle: "short" }) : moment(to)}`),
     h("div.soft", isObserved ? count(sum(counts), "query", "queries") : "Not observed"),
     isObserved && LAYERS.map(layer),
     changes
       .slice(0, 3)
-      .map((each) => h("div", `▲ Serial ${each.serial} by ${each.author}`, each.comment && `: ${each.comment}`)),
+      .map((each) => h("div", `● Serial ${each.serial} of ${bare(each.origin)} by ${each.author}`, each.comment && `: ${each.comment}`)),
     changes.length > 3 && h("div.soft", `and ${count(changes.length - 3, "more change")}`),
   ];
 }
 
-class Plot {
+/** @param points the outline of a layer. Its stroke omits the parts without queries, which would cover the layer below. */
+function band(id, points) {
+  const upper = points.map(({ x, top }) => `${x} ${top}`);
+  const lower = points.map(({ x, bottom }) => `${x} ${bottom}`).reverse();
+  const isDrawn = (i) => i > 0 && !(points[i].isEmpty && points[i - 1].isEmpty);
+  return svg(
+    `g.${id}`,
+    svg("path.area", { d: `M${upper.join("L")}L${lower.join("L")}Z` }),
+    svg("path.outline", { d: upper.map((point, i) => `${isDrawn(i) ? "L" : "M"}${point}`).join("") }),
+  );
+}
+
+export class Plot {
   #traffic;
+  #height;
   #columns = [];
   #selected = 0;
+  #unit;
   #x;
-  #cursor = svg("line.cursor", { y1: MARGIN.top, y2: HEIGHT - MARGIN.bottom, visibility: "hidden" });
+  #cursor = svg("line.cursor", { y1: MARGIN.top, visibility: "hidden" });
   #tip = h("div.tip", { role: "status" });
   #image = svg("svg", {
-    height: HEIGHT,
     role: "img",
     tabindex: 0,
-    "aria-label": "Queries per minute over time. The arrow keys select an interval; a table follows.",
+    "aria-label": "Queries over time. The arrow keys select an interval.",
     onpointermove: (event) => this.#point(event),
     onpointerdown: (event) => this.#point(event),
     onpointerleave: ({ pointerType }) => pointerType === "mouse" && this.#hide(),
@@ -111,61 +135,72 @@ class Plot {
   });
   element = h("div.plot", this.#image, this.#tip);
 
-  constructor(traffic) {
-    this.#traffic = traffic;
+  constructor(height) {
+    this.#height = height;
+    this.#image.setAttribute("height", height);
+    this.#cursor.setAttribute("y2", height - MARGIN.bottom);
     // The chart is drawn in pixels, so that its text keeps its size on a phone.
-    new ResizeObserver(([{ contentRect }]) => contentRect.width > 0 && this.#draw(contentRect.width)).observe(
-      this.element,
-    );
+    new ResizeObserver(() => this.#draw()).observe(this.element);
   }
 
-  #draw(width) {
-    const [right, bottom] = [width - MARGIN.right, HEIGHT - MARGIN.bottom];
+  show(traffic) {
+    this.#traffic = traffic;
+    this.#draw();
+    return this.element;
+  }
+
+  #draw() {
+    const [right, bottom] = [this.element.clientWidth - MARGIN.right, this.#height - MARGIN.bottom];
+    if (!this.#traffic || right <= MARGIN.left) return;
     const columns = columnsOf(this.#traffic, (right - MARGIN.left) / COLUMN_PIXELS_MIN);
     const [from, to] = [columns[0].from, columns.at(-1).to];
-    const ticks = rateTicks(Math.max(...columns.map(({ rates }) => sum(rates))) || 1);
+    const peak = Math.max(...columns.map(({ rates }) => sum(rates))) || 1;
+    const unit = peak < PER_SECOND_PEAK_MIN ? { name: "minute", symbol: "min", divisor: 1 } : { name: "second", symbol: "s", divisor: 60 };
+    const ticks = rateTicks(peak / unit.divisor, Math.floor((bottom - MARGIN.top) / RATE_TICK_PIXELS_MIN));
     const x = (millis) => MARGIN.left + ((millis - from) / (to - from)) * (right - MARGIN.left);
     const y = (value) => bottom - (value / ticks.at(-1)) * (bottom - MARGIN.top);
     const area = ({ id }, layer) => {
-      const steps = columns.map(
-        (each) => `H${Math.min(x(each.from), right - COLUMN_PIXELS_MIN)}V${y(sum(each.rates.slice(0, layer + 1)))}`,
-      );
-      const isEmpty = columns.every(({ counts }) => counts[layer] === 0);
-      return !isEmpty && svg(`path.${id}`, { d: `M${MARGIN.left} ${bottom}${steps.join("")}H${right}V${bottom}Z` });
+      const points = columns.map(({ from, to, rates }) => ({
+        x: x((from + to) / 2),
+        top: y(sum(rates.slice(layer)) / unit.divisor),
+        bottom: y(sum(rates.slice(layer + 1)) / unit.divisor),
+        isEmpty: rates[layer] === 0,
+      }));
+      return band(id, [{ ...points[0], x: MARGIN.left }, ...points, { ...points.at(-1), x: right }]);
     };
-    const unobserved = x(columns.find(({ isObserved }) => isObserved)?.from ?? to) - MARGIN.left;
+    if (columns.length !== this.#columns.length) this.#selected = columns.length;
     this.#columns = columns;
-    this.#selected = columns.length;
+    this.#unit = unit;
     this.#x = x;
     put(
       this.#image,
-      svg("text", { x: 0, y: 11 }, "Queries per minute"),
-      svg("rect.unobserved", { x: MARGIN.left, y: MARGIN.top, width: unobserved, height: bottom - MARGIN.top }),
+      svg("text", { x: 0, y: 11 }, `Queries per ${unit.name}`),
       ticks.map((value) => [
         svg("line.grid", { x1: MARGIN.left, x2: right, y1: y(value), y2: y(value) }),
-        svg("text.end", { x: MARGIN.left - 6, y: y(value) + 4 }, value.toLocaleString("en", { notation: "compact" })),
+        svg("text.end", { x: MARGIN.left - 6, y: y(value) + 4 }, value.toLocaleString("en", { notation: "compact", maximumSignificantDigits: 3 })),
       ]),
-      unobserved > 100 && svg("text.middle", { x: MARGIN.left + unobserved / 2, y: MARGIN.top + 22 }, "Not observed"),
-      LAYERS.map(area).reverse(),
+      LAYERS.map(area),
       timeTicks(from, to, (right - MARGIN.left) / TICK_PIXELS_MIN).map(([time, label]) => [
-        svg("line.tick", { x1: x(time), x2: x(time), y1: bottom, y2: bottom + 5 }),
-        x(time) < right - 22 && svg("text.middle", { x: x(time), y: bottom + 28 }, label),
+        svg("line.tick", { x1: x(time), x2: x(time), y1: bottom, y2: bottom + 4 }),
+        x(time) < right - 22 && svg("text.middle", { x: x(time), y: bottom + 18 }, label),
       ]),
-      this.#traffic.changes.map(({ time_millis }) =>
-        svg("path.change", { d: `M${x(time_millis)} ${bottom + 2}l5 9h-10z` }),
-      ),
+      changesOf(this.#traffic).map(({ time_millis }) => {
+        const cx = Math.min(x(time_millis), right);
+        return svg("g.change", svg("line", { x1: cx, x2: cx, y1: MARGIN.top, y2: bottom }), svg("circle", { cx, cy: MARGIN.top, r: 3.5 }));
+      }),
       this.#cursor,
     );
   }
 
   #point({ clientX }) {
+    if (!this.#x) return;
     const left = clientX - this.#image.getBoundingClientRect().left;
     this.#select(this.#columns.findLastIndex(({ from }) => this.#x(from) <= left));
   }
 
   #press(key) {
     const distance = { ArrowLeft: -1, ArrowRight: 1 }[key];
-    if (distance) this.#select(this.#selected + distance);
+    if (distance && this.#x) this.#select(this.#selected + distance);
     if (key === "Escape") this.#hide();
   }
 
@@ -175,7 +210,7 @@ class Plot {
     const x = this.#x((column.from + column.to) / 2);
     // A mark is wider than a narrow column.
     const isNear = (change) => column.changes.includes(change) || Math.abs(this.#x(change.time_millis) - x) <= 5;
-    put(this.#tip, details(column, this.#traffic.changes.filter(isNear)));
+    put(this.#tip, details(column, changesOf(this.#traffic).filter(isNear), this.#unit));
     const [width, room] = [this.#tip.offsetWidth, this.element.clientWidth];
     this.#tip.style.left = `${Math.max(0, Math.min(x > room / 2 ? x - 12 - width : x + 12, room - width))}px`;
     for (const [name, value] of Object.entries({ x1: x, x2: x, visibility: "visible" }))
@@ -202,13 +237,13 @@ function asTable(traffic) {
   );
 }
 
-export function chart(traffic) {
+export function legend(traffic) {
   const totals = byLayer(traffic.responses);
-  const legend = LAYERS.map(({ id, label }, i) => h("li", h(`i.swatch.${id}`), `${label} `, h("b", number(totals[i]))));
   return h(
-    "div.chart",
-    new Plot(traffic).element,
-    h("ul.legend", legend, traffic.changes.length > 0 && h("li", "▲ Change to the zone")),
-    asTable(traffic),
+    "ul.legend",
+    LAYERS.map(({ id, label }, i) => totals[i] > 0 && h("li", h(`i.swatch.${id}`), `${label} `, h("b", number(totals[i])))),
+    changesOf(traffic).length > 0 && h("li", h("i.swatch.change"), "Change"),
   );
 }
+
+export const chart = (traffic) => h("div.chart.card", new Plot(HEIGHT).show(traffic), legend(traffic), asTable(traffic));

@@ -8,7 +8,8 @@ import { relative, sentence, ttl, when } from "./words.js";
 
 /**
  * @typedef {{ guard: string, reason: string }} Refusal
- * @typedef {{ answers: { outcome: string, text: string }[], more: boolean, cached_seconds: number,
+ * @typedef {{ outcome: string, text: string }} Effect
+ * @typedef {{ answers: Effect[], more: boolean, cached_seconds: number,
  *   refusals: Refusal[], notes: string[] }} Effects
  * @typedef {{ protect: boolean, in_use_seconds: number, exempt_keys: string[], exempt_api_keys: string[],
  *   controller_keys: string[], controller_api_keys: string[],
@@ -28,12 +29,23 @@ export function effectNotes(effects) {
   if (!effects?.answers.length) return false;
   const seconds = effects.cached_seconds;
   const delay = ttl(seconds > 60 ? 60 * Math.ceil(seconds / 60) : seconds);
-  const notes = [`caches will have dropped the old answers ${delay} after the change`, ...effects.notes];
+  // The limits of the analysis do not affect the decision to add an answer.
+  const caveats = listedEffects(effects).length > 0 ? effects.notes : [];
+  const notes = [`caches will have dropped the old answers ${delay} after the change`, ...caveats];
   return h(
     "p.help",
     notes.map((note) => `${sentence(note)}. `),
   );
 }
+
+/**
+ * An answer that merely changes is the purpose of an edit, so it is no warning.
+ * @param {Effect} effect
+ */
+const isWarning = ({ outcome }) => outcome !== "CHANGED";
+
+/** @param {Effect} effect */
+export const effectLine = (effect) => h(isWarning(effect) ? "div.hint" : "div.comment", effect.text);
 
 /** @param {Refusal} refusal */
 function overrideField({ guard, reason }) {
@@ -50,14 +62,18 @@ function overrideField({ guard, reason }) {
 
 /** @param {Effects} [effects] */
 export function effectFields(effects) {
-  const texts = listedEffects(effects).map(({ text }) => text);
+  const listed = listedEffects(effects);
+  const lines = (/** @type {Effect[]} */ some) => [
+    news(some.filter(isWarning).map(({ text }) => text)),
+    some.filter((each) => !isWarning(each)).map(effectLine),
+  ];
   return [
-    news(texts.slice(0, EFFECTS_MAX)),
-    texts.length > EFFECTS_MAX &&
+    lines(listed.slice(0, EFFECTS_MAX)),
+    listed.length > EFFECTS_MAX &&
       h(
         "details",
         h("summary", effects?.more ? "Some further effects" : "Further effects"),
-        news(texts.slice(EFFECTS_MAX)),
+        lines(listed.slice(EFFECTS_MAX)),
       ),
     effectNotes(effects),
     effects?.refusals.map(overrideField),

@@ -2,7 +2,7 @@
 // @ts-nocheck
 
 import { convert, get, query, zonePath } from "./api.js";
-import { button, h, news, patiently, put, update } from "./dom.js";
+import { button, h, patiently, put, update } from "./dom.js";
 import { TYPES } from "./record-types.js";
 import { count, number, sentence, when } from "./words.js";
 
@@ -106,10 +106,12 @@ export class RecordList {
       coverage && (this.#unused.value || this.#sort.endsWith("usage") || coverage.missing_nodes.length > 0);
     update(
       this.coverage,
-      isRelevant && [
-        h("p.help", `The observation of queries started ${when(coverage.since_millis)}.`),
-        news(coverage.warnings.map(sentence)),
-      ],
+      isRelevant &&
+        h(
+          "p.footnote",
+          `The observation of queries started ${when(coverage.since_millis)}. `,
+          coverage.warnings.map((warning) => `${sentence(warning)}. `),
+        ),
     );
   }
 

@@ -5,7 +5,7 @@ import { convert, me, query, send } from "./api.js";
 import { button, choice, dialog, dot, field, h, put } from "./dom.js";
 import { Draft } from "./draft.js";
 import { Findings, isAbout, isSameData } from "./findings.js";
-import { effectFields, effectNotes, listedEffects, overrides } from "./guards.js";
+import { effectFields, effectLine, effectNotes, listedEffects, overrides } from "./guards.js";
 import { RecordForm } from "./record-form.js";
 import { hiddenRow, recordRow, state } from "./record-row.js";
 import { preview } from "./review.js";
@@ -164,17 +164,17 @@ export class Records {
       const further = h("details", h("summary", "Further warnings"), all.slice(BAR_WARNINGS_MAX));
       return [all.slice(0, BAR_WARNINGS_MAX), further];
     };
-    const effects = listedEffects(this.#effects).map(({ name, type, text }) => ({ owner: name, type, text }));
+    const effects = listedEffects(this.#effects).map((effect) => ({ ...effect, owner: effect.name }));
     const hints = (row) => [
       this.#problems.filter((each) => about(each) === row).map((each) => h("div.hint.problem", brief(each, row))),
       warnings(row),
       row
-        ? effects.filter((each) => about(each) === row).map(({ text }) => h("div.hint", text))
+        ? effects.filter((each) => about(each) === row).map(effectLine)
         : [
             effects
               .filter((each) => !about(each))
               .slice(0, BAR_EFFECTS_MAX)
-              .map(({ text }) => h("div.hint", text)),
+              .map(effectLine),
             this.#effects?.refusals.map(({ guard }) =>
               h("div.hint.problem", `The guard ${guard} refuses this change.`),
             ),

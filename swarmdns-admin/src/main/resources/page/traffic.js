@@ -1,9 +1,10 @@
 // The traffic view, for the whole cluster or for one zone: a chart and the top lists.
 
-import { get, query, seesAll, zonePath } from "./api.js";
+import { query, seesAll } from "./api.js";
 import { chart } from "./chart.js";
-import { button, h, heading, news, panel, put, table, zoneName } from "./dom.js";
+import { button, h, heading, panel, put, table, zoneName } from "./dom.js";
 import { liveQueries } from "./live-queries.js";
+import { loadTraffic, startOf } from "./traffic-period.js";
 import { bare, count, moment, number, sentence, when } from "./words.js";
 import { showChange } from "./zone-panels.js";
 
@@ -47,6 +48,7 @@ function topList(expanded, title, column, entries, label = ({ name }) => name) {
 }
 
 function report(traffic, since, expanded) {
+  const { missing_nodes, since_millis, warnings } = traffic.coverage;
   const list = (...parts) => topList(expanded, ...parts);
   const zoneLink = ({ name }) =>
     h("a", { href: `#/traffic${query({ zone: name, since })}` }, zoneName({ origin: name }));
@@ -58,10 +60,10 @@ function report(traffic, since, expanded) {
     h(
       "p.total",
       h("b", count(traffic.queries, "query", "queries")),
-      h("span.soft", ` since ${moment(traffic.since_millis)}`),
+      h("span.soft", ` since ${moment(startOf(traffic))}`),
     ),
-    news(traffic.coverage.warnings.map(sentence)),
     chart(traffic),
+    missing_nodes.length > 0 && h("p.footnote", `These figures lack the queries of ${missing_nodes.join(", ")}.`),
     h(
       "div.lists",
       list("Busiest zones", "Zone.name", traffic.zones, zoneLink),
@@ -75,9 +77,14 @@ function report(traffic, since, expanded) {
       list("Answers per pool target", "Pool and target.data", traffic.targets),
     ),
     h(
-      "p.help.more",
-      `Queries have been observed since ${moment(traffic.coverage.since_millis)}. The chart, the nodes and the responses are exact. `,
-      `The other lists start at ${moment(traffic.lists_since_millis)}, and are estimates under heavy traffic. Times are local.`,
+      "details.footnote.more",
+      h("summary", "About these figures"),
+      h(
+        "p",
+        `Queries have been observed since ${moment(since_millis)}. The chart, the nodes and the responses are exact. `,
+        `The other lists start at ${moment(Math.max(traffic.lists_since_millis, startOf(traffic)))}, and are estimates under heavy traffic. Times are local.`,
+      ),
+      warnings.map((warning) => h("p", `${sentence(warning)}.`)),
     ),
   ];
 }
@@ -87,7 +94,7 @@ export async function traffic({ parameters: { zone, since = "1d" }, signal }) {
   const problem = h("p.problem", { role: "alert" });
   const expanded = new Set();
   const load = async () => {
-    put(content, report(await get(`${zone ? `${zonePath(zone)}/` : ""}stats${query({ since })}`), since, expanded));
+    put(content, report(await loadTraffic(zone, since), since, expanded));
     put(problem);
   };
   await load();
