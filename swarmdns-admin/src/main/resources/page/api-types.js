@@ -36,13 +36,14 @@
  * @typedef {{ node: string, connected: boolean, ejected: boolean, expected_micros: number, failure_rate: number,
  *   answers: string }} Trail
  * @typedef {{ name: string, region: string, version: string, phase: string, swarm_host: string, web_url: string,
- *   troubles: unknown[] }} NodeMetadata
+ *   groups: { group: number, ready: boolean }[] }} NodeMetadata
  * @typedef {{ metadata: NodeMetadata, liveness: string, role: string, vote: string, applied_index: string,
  *   digest_differs: boolean, draining: boolean, never_heard: boolean, last_heard_millis_ago: string }} NodeStatus
  * @typedef {{ code: string, title: string, zone_count: number, first_zones: string[] }} PendingEntry
  * @typedef {{ asked_node: string, time_millis: string, committed_index: string, queries: string, zones: string,
  *   records: string, nodes: NodeStatus[], trails: Trail[], problems: Problem[],
- *   pending?: { steps: PendingEntry[] } }} Status
+ *   pending?: { steps: PendingEntry[] }, expired_zones: string, groups_without_leader: number[],
+ *   failure_tolerance?: { verdict: string, reason: string } }} Status
  */
 
 /**

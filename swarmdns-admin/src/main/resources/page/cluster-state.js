@@ -3,7 +3,7 @@
 
 import { events } from "./api.js";
 import { obstacle } from "./banner.js";
-import { isFailure } from "./problems.js";
+import { isFailure, isFaultOf } from "./problems.js";
 import { count, when } from "./words.js";
 
 /** @import { NodeStatus, Problem, Status, Trail } from "./api-types.js" */
@@ -17,7 +17,7 @@ import { count, when } from "./words.js";
  * @property {string} role
  * @property {string} shape the class of its dot
  * @property {string} state
- * @property {string} gossip
+ * @property {boolean} isLeader
  * @property {boolean} isSilent
  * @property {string} seen when a silent node was last heard, unless that was moments ago
  * @property {number | undefined} lag the committed changes that the node has not applied
@@ -40,7 +40,11 @@ const LAG_TOLERATED = 10;
 /** A route on which more queries fail is broken. */
 const FAILURE_RATE_MAX = 0.5;
 
-/** @type {Map<string, { now: Status, before?: Status }>} the last two reports of each node */
+/** Rates are averaged over this period, so that a route with few queries does not flicker. */
+const RATE_MILLIS = 5000;
+const RATE_REPORTS_MAX = 5;
+
+/** @type {Map<string, { now: Status, earlier: Status[] }>} the recent reports of each node, oldest first */
 let reports = new Map();
 
 events.addEventListener("swarm", (event) => {
@@ -49,7 +53,10 @@ events.addEventListener("swarm", (event) => {
   reports = new Map(
     [...others, status].map((now) => {
       const known = reports.get(now.asked_node);
-      return [now.asked_node, known?.now.time_millis === now.time_millis ? known : { now, before: known?.now }];
+      if (!known) return [now.asked_node, { now, earlier: [] }];
+      if (known.now.time_millis === now.time_millis) return [now.asked_node, known];
+      const recent = known.earlier.filter((each) => Number(now.time_millis) - Number(each.time_millis) <= RATE_MILLIS);
+      return [now.asked_node, { now, earlier: [...recent.slice(-RATE_REPORTS_MAX), known.now] }];
     }),
   );
 });
@@ -76,7 +83,7 @@ export function followStatus(first, signal, listener) {
  * @param {(status: Status) => string | undefined} counter
  */
 function rateOf(name, counter) {
-  const { now, before } = reports.get(name) ?? {};
+  const { now, earlier: [before] = [] } = reports.get(name) ?? {};
   if (!now || !before) return undefined;
   const growth = Number(counter(now) ?? 0) - Number(counter(before) ?? 0);
   return Math.max(0, (1000 * growth) / (Number(now.time_millis) - Number(before.time_millis)));
@@ -93,11 +100,10 @@ function condition({ liveness, digest_differs, draining, metadata }, lag, proble
   if (digest_differs) return ["wrong", "zone data differs"];
   if (metadata.phase !== "READY")
     return ["waits", draining || metadata.phase === "DRAINING" ? "draining" : "catching up"];
-  // If several nodes report a failure, its cause is elsewhere, for example in an external vault.
-  if (problems.some((problem) => isFailure(problem) && problem.nodes.join() === metadata.name))
-    return ["wrong", "reports a failure"];
+  const faults = problems.filter((problem) => isFaultOf(problem, metadata.name));
+  if (faults.some(isFailure)) return ["wrong", "reports a failure"];
   if (lag > LAG_TOLERATED) return ["waits", `${count(lag, "change")} behind`];
-  return metadata.troubles.length === 0 ? ["", "healthy"] : ["waits", "has warnings"];
+  return faults.length === 0 ? ["", "healthy"] : ["waits", "has warnings"];
 }
 
 /** @param {NodeStatus} node */
@@ -125,7 +131,7 @@ export const nodesOf = (status) =>
       role: roleOf(node),
       shape,
       state,
-      gossip: isSilent ? "silent" : "alive",
+      isLeader: node.vote === "LEADER",
       isSilent,
       seen: isSilent && silentMillis > 60_000 ? `last seen ${when(Date.now() - silentMillis)}` : "",
       lag: isSilent ? undefined : lag,

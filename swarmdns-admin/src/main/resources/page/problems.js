@@ -13,6 +13,30 @@ const VIEWS = {
   "views.md": ["views", "Views"],
 };
 
+/** A node reports these problems, but their cause is another server or a client. */
+const OUTSIDE_CODES = [
+  "alias",
+  "catalog",
+  "flood",
+  "no-holder",
+  "primaries",
+  "refused",
+  "secondaries",
+  "secondaries-ahead",
+  "tls-certificate",
+];
+
+/**
+ * Returns whether a problem is a fault of the node itself. The node may also report problems of zones and other servers.
+ * @param {Problem} problem
+ * @param {string} name
+ */
+export function isFaultOf({ code, severity, subject, nodes }, name) {
+  if (severity === "INFO" || OUTSIDE_CODES.includes(code)) return false;
+  const [type, ...names] = subject.split(/,? /);
+  return type === "node" ? names.includes(name) : ["task", "group"].includes(type) && nodes.includes(name);
+}
+
 /** @param {Problem} problem */
 export const isFailure = ({ severity }) => severity === "CRITICAL";
 

@@ -1,112 +1,104 @@
-// The cluster map. The regions stand in two columns, and the query routes run between them. The Cluster view has the
-// same data in tables.
+// The cluster map: the nodes, the gossip between them, and the pheromone trails of relayed queries. The Cluster view has
+// the same data in tables.
 
 import { dot, h, svg, update } from "./dom.js";
-import { count, number } from "./words.js";
+import { DETAILED_NODES_MAX, heightOf, inRingOrder, placesOf, WIDE_PIXELS_MIN } from "./swarm-ring.js";
+import { count, number, sentence } from "./words.js";
 
 /** @import { ClusterNode, Route } from "./cluster-state.js" */
+/** @import { Place } from "./swarm-ring.js" */
 
-/** @typedef {{ x: number, y: number, inward: number }} Port */
+/** In a larger cluster, only the gossip between neighbours is drawn. */
+const FULL_MESH_NODES_MAX = 24;
 
-/** In a larger cluster, idle routes would hide the others, so they appear only for a selected node. */
-const FULL_MESH_NODES_MAX = 6;
+/** More labels would cover each other. */
+const LABELLED_ROUTES_MAX = 6;
 
 const WIDTH_STEPS = 4;
 
-/** Routes leave a node this far above its middle, and arrive this far below it. */
-const LANE_PIXELS = 7;
-
-const ARROW_PIXELS = 9;
+/** The two directions between two nodes bend apart by this distance. */
+const BEND_PIXELS = 30;
 
 /**
- * Distributes the regions to the two columns. A region is divided only if it has most of the nodes.
- * @param {ClusterNode[]} nodes
+ * @param {Place} start
+ * @param {Place} end
+ * @param {number} bendPixels
  */
-function columnsOf(nodes) {
-  const half = Math.ceil(nodes.length / 2);
-  const regions = [...Map.groupBy(nodes, ({ region }) => region).values()]
-    .flatMap((all) => (all.length > Math.ceil(nodes.length * 0.6) ? [all.slice(0, half), all.slice(half)] : [all]))
-    .sort((a, b) => b.length - a.length || a[0].region.localeCompare(b[0].region));
-  /** @type {ClusterNode[][][]} */
-  const columns = [[], []];
-  for (const region of regions) columns[Number(columns[1].flat().length < columns[0].flat().length)].push(region);
-  return columns;
+function curve(start, end, bendPixels) {
+  const [dx, dy] = [end.x - start.x, end.y - start.y];
+  const bend = bendPixels / (Math.hypot(dx, dy) || 1);
+  const [x, y] = [start.x + dx / 2 + dy * bend, start.y + dy / 2 - dx * bend];
+  return {
+    d: `M${start.x} ${start.y}Q${x} ${y} ${end.x} ${end.y}`,
+    middle: { x: (start.x + 2 * x + end.x) / 4, y: (start.y + 2 * y + end.y) / 4 },
+  };
 }
 
 /**
  * The sizes are rounded, so that small changes do not restart the animation.
  * @param {Route} route
- * @param {Port} start
- * @param {Port} end
- * @param {number} gap the distance between the columns
+ * @param {string} d
+ * @param {number} widthMax
  */
-function routeLine({ from, to, state, weight }, start, end, gap) {
-  const isInColumn = start.inward === end.inward;
-  const [y1, y2] = [start.y - LANE_PIXELS, end.y + LANE_PIXELS];
-  const reach = isInColumn ? Math.min(0.55 * gap, 0.75 * Math.abs(y2 - y1)) : 0.45 * gap;
-  const tail = end.x + end.inward * ARROW_PIXELS;
-  const d = `M${start.x} ${y1}C${start.x + start.inward * reach} ${y1} ${tail + end.inward * reach} ${y2} ${tail} ${y2}`;
-  const width = state === "broken" ? 1.5 : 1 + 1.5 * Math.round(WIDTH_STEPS * weight);
-  const head =
-    state === "broken"
-      ? `M${tail - 4} ${y2 - 4}l8 8m0 -8l-8 8`
-      : `M${tail} ${y2 - 6}L${end.x} ${y2}L${tail} ${y2 + 6}z`;
+function trail({ from, to, state, weight }, d, widthMax) {
+  const width = state === "broken" ? 2 : 4 + ((widthMax - 4) * Math.round(WIDTH_STEPS * weight)) / WIDTH_STEPS;
   return svg(
     `g.route.${state}`,
     { "data-route": `${from} ${to}` },
     svg("path.line", { d, "stroke-width": width }),
-    state === "busy" && svg("path.ants", { d, "stroke-width": Math.max(1.5, width - 3) }),
-    svg("path.tip", { d: head }),
+    state === "busy" && svg("path.ants", { d }),
   );
 }
 
 /**
- * @param {Route["state"]} state
- * @param {string} text
+ * @param {Route} route
+ * @param {{ x: number, y: number }} middle
  */
-function legendEntry(state, text) {
-  const route = { from: "", to: "", state, fault: "", weight: 0.75, delayMillis: 0, rate: 0 };
-  const line = routeLine(route, { x: 1, y: 7 + LANE_PIXELS, inward: 1 }, { x: 44, y: 7 - LANE_PIXELS, inward: -1 }, 0);
-  line.removeAttribute("data-route");
-  return h("li", svg("svg", { width: 44, height: 14, "aria-hidden": "true" }, line), text);
+function trailLabel({ state, rate, delayMillis }, { x, y }) {
+  const load = state === "busy" ? `${rate < 1 ? "<1" : number(rate)}/s` : "idle";
+  const text = state === "broken" ? "broken" : `${load} · ${delayMillis < 1 ? "<1" : number(delayMillis)} ms`;
+  const width = 18 + 6.4 * text.length;
+  return svg(
+    "g.route-label",
+    svg("rect", { x: x - width / 2, y: y - 10, width, height: 20, rx: 10 }),
+    svg("text", { x, y: y + 4 }, text),
+  );
 }
 
 /** @param {ClusterNode} node */
-function nodeText({ name, shape, state, gossip, role, address, lag, rate }) {
-  const facts = [gossip, lag !== undefined && `lag ${number(lag)}`, shape && state];
+function nodeContent({ name, shape, state, region, role, rate }) {
+  const load = rate === undefined ? "Healthy" : [number(rate), h("span.long", " queries"), "/s"];
   return [
-    h("span.first", dot(shape), h("b", name), rate !== undefined && h("span.load", `${number(rate)}/s`)),
-    h("span.detail", `${address}, ${role}`),
-    h(`span.detail.${shape}`, facts.filter(Boolean).join(", ")),
+    h("b.node-name", name),
+    " ",
+    h(
+      "span.label",
+      h(`b.${shape}`, shape ? [dot(shape), sentence(state)] : load),
+      " ",
+      h("span.detail", region, h("span.long", ` · ${role}`)),
+    ),
   ];
 }
 
 export class ClusterMap {
-  #columns = [h("div.column"), h("div.column")];
-  #lines = svg("svg.routes", { role: "img" });
-  #area = h("div.map-area", this.#columns, this.#lines);
-  #note = h("p.help");
-  element = h(
-    "div.map",
-    this.#area,
-    h(
-      "ul.legend",
-      legendEntry("busy", "relaying queries"),
-      legendEntry("idle", "idle"),
-      legendEntry("broken", "broken"),
-    ),
-    this.#note,
-  );
+  #gossip = svg("g");
+  #trails = svg("g");
+  #labels = svg("g");
+  #lines = svg("svg.routes", { role: "img" }, this.#gossip, this.#trails, this.#labels);
+  #area = h("div.map-area");
+  #legend = h("ul.legend");
+  element = h("div.map", this.#area, this.#legend);
 
   /** @type {Map<string, HTMLElement>} The buttons are kept, so that an update does not take the focus from them. */
   #buttons = new Map();
+  /** @type {ClusterNode[]} */
+  #nodes = [];
   /** @type {Route[]} */
   #routes = [];
-  #layout = "";
   #selected = "";
 
   constructor() {
-    new ResizeObserver(() => this.#drawRoutes()).observe(this.#area);
+    new ResizeObserver(() => this.#draw()).observe(this.#area);
   }
 
   /**
@@ -114,77 +106,115 @@ export class ClusterMap {
    * @param {Route[]} routes
    */
   show(nodes, routes) {
-    const layout = JSON.stringify(nodes.map(({ name, region }) => [name, region]));
-    if (layout !== this.#layout) this.#arrange(nodes);
-    this.#layout = layout;
+    this.#nodes = inRingOrder(nodes);
     this.#routes = routes;
+    const names = this.#nodes.map(({ name }) => name);
+    if (names.join() !== [...this.#buttons.keys()].join()) this.#arrange(names);
     for (const node of nodes) {
-      this.#buttons.get(node.name)?.classList.toggle("down", node.isSilent);
-      update(this.#buttons.get(node.name), nodeText(node));
+      const button = /** @type {HTMLElement} */ (this.#buttons.get(node.name));
+      button.className = `node ${node.shape} ${node.isSilent ? "down" : ""} ${node.isLeader ? "leader" : ""}`;
+      const lag = node.lag !== undefined && `lag ${number(node.lag)}`;
+      button.title = [node.name, node.address, node.region, node.role, node.state, lag].filter(Boolean).join(", ");
+      update(button, nodeContent(node));
     }
-    this.#drawRoutes();
+    this.#draw();
   }
 
-  /** @param {ClusterNode[]} nodes */
-  #arrange(nodes) {
+  /** @param {string[]} names */
+  #arrange(names) {
     this.#selected = "";
     this.#buttons = new Map(
-      nodes.map(({ name }) => [
+      names.map((name) => [
         name,
-        h("button.node", { type: "button", "aria-pressed": "false", onclick: () => this.#select(name) }),
+        h("button", { type: "button", "aria-pressed": "false", onclick: () => this.#select(name) }),
       ]),
     );
-    const region = (/** @type {ClusterNode[]} */ members) =>
-      h(
-        "div.region",
-        h("span.label", members[0].region),
-        members.map(({ name }) => this.#buttons.get(name)),
-      );
-    for (const [i, regions] of columnsOf(nodes).entries()) this.#columns[i].replaceChildren(...regions.map(region));
-    const isLarge = nodes.length > FULL_MESH_NODES_MAX;
-    this.element.classList.toggle("large", isLarge);
-    this.element.classList.toggle("single", nodes.length === 1);
-    const selection = isLarge ? "Select a node to see its idle routes too." : "Select a node to see only its routes.";
-    update(
-      this.#note,
-      nodes.length === 1
-        ? "A single node has no peers to gossip with, or to relay queries to."
-        : `A node relays queries for zones that it does not hold. A wider route has a higher pheromone weight, and attracts more of them. ${selection}`,
-    );
+    this.#area.replaceChildren(this.#lines, ...this.#buttons.values());
+    this.#area.style.height = `${heightOf(names.length)}px`;
+    this.element.classList.toggle("large", names.length > DETAILED_NODES_MAX);
   }
 
   /** @param {string} name */
   #select(name) {
     this.#selected = name === this.#selected ? "" : name;
     for (const [each, button] of this.#buttons) button.ariaPressed = String(each === this.#selected);
-    this.#drawRoutes();
+    this.#draw();
   }
 
   /** @param {Route} route */
   #isShown({ from, to, state }) {
+    // The gossip lines already show that a node is unreachable.
+    if (this.#nodes.some(({ name, isSilent }) => isSilent && name === to)) return false;
     if (this.#selected) return from === this.#selected || (to === this.#selected && state !== "idle");
-    return state !== "idle" || this.#buttons.size <= FULL_MESH_NODES_MAX;
+    return state !== "idle";
   }
 
-  #drawRoutes() {
-    const area = this.#area.getBoundingClientRect();
-    const [left, right] = this.#columns.map((column) => column.getBoundingClientRect());
-    /** @returns {Port} */
-    const port = (/** @type {string} */ name) => {
-      const button = /** @type {HTMLElement} */ (this.#buttons.get(name));
-      const box = button.getBoundingClientRect();
-      const inward = this.#columns[0].contains(button) ? 1 : -1;
-      const x = (inward > 0 ? box.right : box.left) - area.left;
-      return { x: Math.round(x), y: Math.round(box.top + box.height / 2 - area.top), inward };
-    };
-    const byState = (/** @type {string} */ wanted) => this.#routes.filter(({ state }) => state === wanted);
-    const [idle, busy, broken] = ["idle", "busy", "broken"].map(byState);
-    this.#lines.ariaLabel = `${count(this.#routes.length, "route")}: ${busy.length} relaying queries, ${broken.length} broken`;
+  #draw() {
+    const width = this.#area.clientWidth;
+    if (width === 0) return;
+    const places = placesOf(this.#nodes, width);
+    this.element.classList.toggle("compact", width < WIDE_PIXELS_MIN);
+    for (const [i, button] of [...this.#buttons.values()].entries()) {
+      Object.assign(button.style, { left: `${places[i].x}px`, top: `${places[i].y}px` });
+      button.dataset.side = places[i].side;
+    }
+    const shown = this.#routes.filter((route) => this.#isShown(route));
+    this.#drawGossip(places);
+    this.#drawTrails(shown, places);
+    this.#describe(shown);
+  }
+
+  /** @param {Place[]} places */
+  #drawGossip(places) {
+    const nodes = this.#nodes;
+    const lines = { alive: "", silent: "" };
+    for (let a = 0; a < nodes.length; a++) {
+      for (let b = a + 1; b < nodes.length; b++) {
+        if (nodes.length > FULL_MESH_NODES_MAX && b - a > 1 && b - a < nodes.length - 1) continue;
+        const kind = nodes[a].isSilent || nodes[b].isSilent ? "silent" : "alive";
+        lines[kind] += `M${places[a].x} ${places[a].y}L${places[b].x} ${places[b].y}`;
+      }
+    }
     update(
-      this.#lines,
-      [...idle, ...busy, ...broken]
-        .filter((route) => this.#isShown(route))
-        .map((route) => routeLine(route, port(route.from), port(route.to), right.left - left.right)),
+      this.#gossip,
+      Object.entries(lines).map(([kind, d]) => d && svg(`path.gossip.${kind}`, { d })),
+    );
+  }
+
+  /**
+   * @param {Route[]} routes
+   * @param {Place[]} places
+   */
+  #drawTrails(routes, places) {
+    const placeOf = new Map(this.#nodes.map(({ name }, i) => [name, places[i]]));
+    const pairs = new Set(routes.map(({ from, to }) => `${from} ${to}`));
+    const curves = routes.map(({ from, to }) => {
+      const [start, end] = /** @type {Place[]} */ ([placeOf.get(from), placeOf.get(to)]);
+      return curve(start, end, pairs.has(`${to} ${from}`) ? BEND_PIXELS : 0);
+    });
+    const isSparse = routes.length <= LABELLED_ROUTES_MAX;
+    update(
+      this.#trails,
+      routes.map((route, i) => trail(route, curves[i].d, isSparse ? 15 : 8)),
+    );
+    update(this.#labels, isSparse && routes.map((route, i) => trailLabel(route, curves[i].middle)));
+  }
+
+  /** @param {Route[]} shown */
+  #describe(shown) {
+    const amount = (/** @type {string} */ wanted) => this.#routes.filter(({ state }) => state === wanted).length;
+    const entry = (/** @type {string} */ kind, /** @type {string} */ text) => h("li", h(`i.key.${kind}`), text);
+    this.#lines.ariaLabel = `${count(this.#routes.length, "route")}: ${amount("busy")} relaying queries, ${amount("broken")} broken`;
+    update(
+      this.#legend,
+      this.#nodes.length === 1
+        ? h("li", "A single node has no peers to gossip with, or to relay queries to.")
+        : [
+            entry("gossip", "Gossip"),
+            entry("trail", shown.length > 0 ? "Relayed queries, wider with more pheromone" : "No queries are being relayed"),
+            (amount("broken") > 0 || this.#nodes.some(({ isSilent }) => isSilent)) && entry("broken", "No contact"),
+            h("li", "Select a node to see its routes"),
+          ],
     );
   }
 }

@@ -157,7 +157,7 @@ export async function swarm({ parameters, signal }) {
     h("section.panel", h("div.title", h("h2", "Nodes"), button("Add a node", addNode)), list),
     h(
       "div.swarm",
-      h("div", panel("Gossip and pheromone routing", map.element), groups),
+      h("div", panel("Gossip and pheromone routing", h("div.card", map.element)), groups),
       h("div", panel("Routes", routeList), others),
     ),
   );
