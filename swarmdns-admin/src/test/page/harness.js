@@ -60,7 +60,7 @@ export const click = (name) => page.getByRole("button", { name }).first().click(
 export const confirm = (name) => page.getByRole("dialog").getByRole("button", { name, exact: true }).click();
 export const showTab = (name) => page.getByRole("tab", { name }).click();
 export const type = (label, text) => page.getByLabel(label).first().fill(text);
-export const see = (text, at = page) => at.getByText(text).first().waitFor();
+export const see = (text, at = page) => at.getByText(text).filter({ visible: true }).first().waitFor();
 
 /** Opens a view, and waits for it. The page shows the previous view until the next one is loaded. */
 export async function visit(place) {
@@ -70,6 +70,22 @@ export async function visit(place) {
   }
   await page.goto(url);
   await page.locator("[data-previous]").waitFor({ state: "detached" });
+}
+
+/**
+ * Opens a view in a new tab, with some fields of the cluster's status replaced.
+ * @param {string} [events] the event stream; by default, the tab receives no later status
+ */
+export async function openWithStatus(t, place, fields, events) {
+  const json = { ...(await api("GET", "swarm")), ...fields };
+  const tab = await context.newPage();
+  t.after(() => tab.close());
+  tab.on("pageerror", (error) => faults.push(error.stack));
+  await tab.route(/\/events$/, () => {});
+  if (events) await tab.route(/\/events$/, (route) => route.fulfill({ body: events }), { times: 1 });
+  await tab.route(/\/localhost\/swarm$/, (route) => route.fulfill({ json }));
+  await tab.goto(`${NODE}/#/${place}`);
+  return tab;
 }
 
 export async function commit() {

@@ -14,6 +14,7 @@ import "./delegation-journeys.js";
 import "./settings-journeys.js";
 import "./pending-journeys.js";
 import "./site-journeys.js";
+import "./map-journeys.js";
 import "./overview-journeys.js";
 
 import assert from "node:assert/strict";

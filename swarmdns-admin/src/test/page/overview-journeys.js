@@ -9,11 +9,11 @@ import {
   browser,
   click,
   confirm,
-  context,
   dns,
   KEY,
   look,
   NODE,
+  openWithStatus,
   page,
   replace,
   see,
@@ -39,17 +39,6 @@ async function sharedName(t, urls) {
   return `http://127.0.0.1:${server.address().port}`;
 }
 
-/** Opens a view in a new tab, with some fields of the cluster's status replaced. The tab receives no later status. */
-async function openWithStatus(t, place, fields) {
-  const json = { ...(await api("GET", "swarm")), ...fields };
-  const tab = await context.newPage();
-  t.after(() => tab.close());
-  await tab.route(/\/events$/, () => {});
-  await tab.route(/\/localhost\/swarm$/, (route) => route.fulfill({ json }));
-  await tab.goto(`${NODE}/#/${place}`);
-  return tab;
-}
-
 async function openAt(url, secret) {
   const tab = await browser.newPage();
   await tab.goto(`${url}/logo.svg`);
@@ -58,18 +47,18 @@ async function openAt(url, secret) {
   return tab;
 }
 
-test("the overview fits on one screen, and leads from a problem to its remedy", async () => {
+test("the overview has its figures and changes, and leads from a problem to its remedy", async () => {
   await replace("shop.example", "old.shop.example.", "MX", "10 gone.shop.example.");
-  await page.setViewportSize({ width: 1280, height: 760 });
   await visit("overview");
   await see(/needs? attention/);
-  await see("You can restore any moment since", card("QuantumBackup"));
-  await see("shop.example changed by API key deploy", card("Changes"));
-  await see("in 24 hours", card("Traffic"));
-  await page.locator("[data-route='n1 n3'].idle").waitFor();
+  await see(/zones are answered, and can be changed\. Any one node may fail\./);
+  await see(/^\d+$/, card("Queries per second"));
+  await see(/ in the last hour$/, card("Refused or failed"));
+  await see("3 of 3", card("Nodes"));
+  await see("restorable since", card("QuantumBackup"));
+  await see(/shop\.example old MX added: 10 gone\.shop\.example\. API key deploy/, card("Changes"));
+  await see(/queries since /, card("Traffic"));
   await look("overview");
-  assert.equal(await page.evaluate("document.documentElement.scrollHeight"), 760);
-  await page.setViewportSize({ width: 1280, height: 1040 });
   // On a busy machine, warnings of the nodes can take the listed places.
   const listed = card("Problems").locator("li", { hasText: "gone.shop.example" }).getByRole("link");
   await listed
@@ -80,6 +69,23 @@ test("the overview fits on one screen, and leads from a problem to its remedy", 
   if (page.url().includes("only=troubled")) await page.getByRole("link", { name: "shop.example", exact: true }).click();
   await page.getByRole("tab", { name: "Records" }).waitFor();
   await see(/does not exist.*; \w+/, card("Problems"));
+});
+
+test("the overview shows no records of a change whose history is denied", async (t) => {
+  await page.route(/\/history\?/, (route) => route.fulfill({ status: 403, json: { error: "denied" } }));
+  t.after(() => page.unrouteAll());
+  await visit("overview");
+  await see(/shop\.example changed API key deploy/, card("Changes"));
+  assert.doesNotMatch(await card("Changes").textContent(), /gone\.shop/);
+});
+
+test("the overview shows a long problem completely, and its remedy once", async (t) => {
+  const problem = { code: "disk", severity: "WARNING", subject: "cluster", title: "Disk", nodes: [], zone: "" };
+  const message = `${"the disk is nearly full, and ".repeat(12)}so free some space`;
+  const tab = await openWithStatus(t, "overview", { problems: [{ ...problem, message, remedy: "Free some space" }] });
+  const text = tab.getByText("so free some space");
+  assert.equal((await text.textContent()).match(/free some space/gi).length, 1);
+  assert.ok(await text.evaluate((element) => element.scrollHeight <= element.clientHeight));
 });
 
 test("the overview of a large cluster names the checks that it omits", async (t) => {
@@ -190,12 +196,17 @@ test("the map shows a killed node, and the page survives it", async (t) => {
   await see("n3 is unreachable; all zones can be changed");
   t.diagnostic(`shown after ${Math.round(performance.now() - killed)} ms`);
   await page.locator("tr.down", { hasText: "n3" }).waitFor();
-  await page.locator("[data-route='n1 n3'].broken").waitFor();
+  await page.locator(".gossip.silent").waitFor({ state: "attached" });
+  await see("Broken: n3 is unreachable");
   await page.getByRole("link", { name: "Cluster 1 down" }).waitFor();
   await look("swarm");
   await visit("overview");
+  await page.getByRole("heading", { name: "n3 is unreachable" }).waitFor();
+  await see(/are still answered, and can be changed\. Another node failure is not tolerated/);
+  await see("2 of 3", card("Nodes"));
+  await look("overview-broken");
   await card("Problems").locator("li", { hasText: "A node is unreachable" }).getByRole("link").click();
-  await see("Start the node, or repair the network", page.locator(".remedy:focus"));
+  await see(/start the node/i, page.locator(".remedy:focus"));
 
   const link = direct.getByRole("alert").getByRole("link", { name: "n1" });
   assert.equal(await link.getAttribute("href"), `${NODE}/#/swarm`);

@@ -25,6 +25,8 @@ import {
 
 const { BACKUP_KEY, CLUSTER_KEY } = process.env;
 const section = (name) => page.getByRole("region", { name });
+const auditedSettings = async (origin) =>
+  (await api("GET", `audit?limit=50&origin=${origin}`)).entries.flatMap(({ settings }) => settings.slice(0, 1));
 
 test("a selection covers the zones below it, but neither private zones nor other views", () => {
   assert.ok(covers({ zones: ["org."] }, { origin: "a.org." }));
@@ -143,15 +145,16 @@ test("a reverse zone follows a forward zone, and the audit log lists the change"
   await see("PTR records follow the addresses in daily.example");
   await click("Audit log");
   await see("2.0.192.in-addr.arpa edited");
-  await see(/^secondary \S+ added/);
-  await see(/^secondary \S+ removed/);
-  assert.equal(await page.getByText(/^(grant|secondary) .*daily.example/).count(), 0);
+  const own = await auditedSettings("2.0.192.in-addr.arpa.");
+  assert.ok(own.some((text) => text.includes("127.0.0.1:")));
+  for (const text of own) await see(text);
+  const inherited = (await auditedSettings("sub.daily.example.")).filter((text) => !own.includes(text));
+  assert.ok(inherited.length > 0);
+  for (const text of inherited) assert.equal(await page.getByText(text, { exact: true }).count(), 0);
   await look("audit");
   await type(/^Zone$/, "sub.daily.example");
   await click("Filter");
-  await see(/^grant \d+ made: query/);
-  await see(/^grant \d+ revoked: transfer/);
-  await see("removed zones daily.example.");
+  for (const text of inherited) await see(text);
   await type("Author", "nobody");
   await click("Filter");
   await see("No matching entries");

@@ -29,7 +29,7 @@ test("an address is found on a phone screen in dark mode", async () => {
   await page.emulateMedia({ colorScheme: "dark" });
   await look("phone");
   for (const [place, text] of [
-    ["overview", "You can restore"],
+    ["overview", "restorable since"],
     ["zone?name=example.org", "blog"],
     ["zones", "customer-0.test"],
     ["swarm", "Warnings"],

@@ -20,7 +20,7 @@ test("the first zone is created in the browser, and all tabs sign in and out tog
   const first = await openTab(profile, NODE);
   await first.getByLabel("API key").fill(KEY);
   await press(first, "Sign in");
-  await see("Backups are not set up, so nothing can be restored", first);
+  await see("nothing can be restored", first);
   const second = await openTab(profile, `${NODE}/#/zones`);
   await see("There are no zones yet", second);
   await press(second, "New zone");
@@ -104,8 +104,8 @@ test("an invited colleague sees only the chosen zones and the banner, until revo
   const profile = await browser.newContext();
   const kim = await openTab(profile, link);
   await press(kim, "Accept invitation");
-  await see("in 24 hours", kim);
-  await see("changed by", kim);
+  await see(/quer(y|ies) since/, kim);
+  await see("shop.example created", kim);
   assert.deepEqual([...new Set(await kim.locator("main a").allTextContents())], ["shop.example"]);
   assert.equal(await kim.locator(".map").count(), 0);
   await look("overview-limited", kim);

@@ -39,13 +39,16 @@ export function coverageOf({ backups }, now) {
 /** @param {Coverage[]} groups at least one */
 export const oldestBackup = (groups) => Math.min(...groups.flatMap(({ backups }) => backups.slice(-1)));
 
+/** @param {Coverage[]} groups at least one */
+export const restorableSince = (groups) => Math.max(...groups.map(({ periods }) => periods[0].from));
+
 /**
  * @param {Coverage[]} groups
  * @param {Problem[]} problems the cluster's problems, which show whether the journal is behind
  */
 export function restorableText(groups, problems) {
   if (groups.length === 0) return "No backup is reachable, so nothing can be restored.";
-  const since = Math.max(...groups.map(({ periods }) => periods[0].from));
+  const since = restorableSince(groups);
   const older = groups.flatMap(({ backups, periods }) => backups.filter((time) => time < periods[0].from));
   const rest =
     older.length > 0 ? `, and ${count(older.length, "older backup")} since ${moment(oldestBackup(groups))}` : "";

@@ -3,6 +3,7 @@
 import { get, mayEdit, query, zonePath } from "./api.js";
 import { button, h, put } from "./dom.js";
 import { count, problemText, relative, zoneSentence } from "./words.js";
+import { CHECKED_RECORDS_MAX } from "./zone-troubles.js";
 
 /**
  * @typedef {{ severity: string, owner: string, type: string, data: string, message: string,
@@ -10,9 +11,6 @@ import { count, problemText, relative, zoneSentence } from "./words.js";
  * @typedef {{ origin: string, serial: number, records: number }} CheckedZone
  * @typedef {{ owner: string, type: string, data: string, rrset: { entries: { data: string }[] } }} StoredRecord
  */
-
-/** A check reads every record, so a larger zone or cluster is checked only on request. */
-export const CHECKED_RECORDS_MAX = 100_000;
 
 const LISTED_MAX = 3;
 

@@ -7,13 +7,12 @@ import { overview } from "./overview.js";
 import { invitation, resume, signIn } from "./sign-in.js";
 import { announceSignIn, followOtherTabs, requestSignIn, signOutEverywhere } from "./tabs.js";
 import { unicodeName } from "./words.js";
-import { zones } from "./zones.js";
 
 /** Views load on demand, to keep the first view small. */
 const VIEWS = new Map(
   Object.entries({
     overview,
-    zones,
+    zones: async (context) => (await import("./zones.js")).zones(context),
     swarm: async (context) => (await import("./swarm.js")).swarm(context),
     zone: async (context) => (await import("./zone.js")).zone(context),
     "zone-settings": async (context) => (await import("./zone-settings.js")).zoneSettings(context),

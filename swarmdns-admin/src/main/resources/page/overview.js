@@ -2,20 +2,23 @@
 
 import { events, get, query, seesAll } from "./api.js";
 import { obstacle } from "./banner.js";
-import { followStatus, nodesOf, routesOf, totalRate } from "./cluster-state.js";
+import { followStatus, nodesOf, routesOf } from "./cluster-state.js";
+import { serviceText, toleranceText, unreachableText } from "./cluster-verdict.js";
 import { repeat } from "./controls.js";
 import { dot, h, heading, update, zoneName } from "./dom.js";
-import { backupSummary, changeSummary, trafficSummary } from "./overview-parts.js";
+import { changeSummary } from "./overview-changes.js";
+import { Figures } from "./overview-figures.js";
+import { ClusterTraffic, ownTraffic } from "./overview-traffic.js";
 import { pendingList, pendingOf } from "./pending-steps.js";
-import { isFailure, messageOf, problemId } from "./problems.js";
+import { isFailure, messageOf, problemId, remedyOf } from "./problems.js";
 import { ClusterMap } from "./swarm-map.js";
 import { count, zoneSentence } from "./words.js";
-import { trouble, troubledZones } from "./zones.js";
+import { trouble, troubledZones } from "./zone-troubles.js";
 
 /** @import { PendingEntry, Problem, Status, Zone } from "./api-types.js" */
 /** @import { Context } from "./controls.js" */
 
-/** @typedef {{ shape: string, subject: unknown, text: string, href: string }} Item */
+/** @typedef {{ shape: string, subject: unknown, text: string, remedy?: string, href: string }} Item */
 
 const PROBLEMS_LISTED_MAX = 4;
 const OWN_PENDING_MAX = 1_000;
@@ -26,15 +29,17 @@ const SLOW_REFRESH_MILLIS = 300_000;
  * @param {string} title
  * @param {string | false} view the view with the details
  * @param {unknown} content
+ * @param {unknown} [caption]
  */
-const card = (title, view, content) =>
+const card = (title, view, content, caption) =>
   h(
     "section.card",
     { "aria-label": title },
     h(
       "div.title",
       h("h2", title),
-      view && h("a.link", { href: `#/${view}`, "aria-label": `Details: ${title}` }, "Details"),
+      caption,
+      view && h("a.quiet", { href: `#/${view}`, "aria-label": `Details: ${title}` }, "Details"),
     ),
     content,
   );
@@ -46,7 +51,8 @@ const card = (title, view, content) =>
 const clusterItem = (problem) => ({
   shape: isFailure(problem) ? "wrong" : problem.severity === "INFO" ? "unknown" : "waits",
   subject: problem.title || problem.code,
-  text: messageOf(problem),
+  text: `${messageOf(problem)}.`,
+  remedy: remedyOf(problem),
   href: `#/swarm${query({ problem: problemId(problem) })}`,
 });
 
@@ -64,15 +70,19 @@ const zoneItem = (zone) => ({
 /** The problems of the cluster and of the zones' records, and the heading that sums them up. */
 class Problems {
   title = heading();
+  summary = h("p.summary");
   list = h("div");
+  /** @type {Status | undefined} absent for a user who is limited to some zones */
+  #status;
   /** @type {Problem[]} */
   #ofCluster = [];
   /** @type {{ zones: Zone[], more?: boolean, note?: string } | undefined} absent until the zones have been checked */
   #ofZones;
 
-  /** @param {Problem[]} problems */
-  showCluster(problems) {
-    this.#ofCluster = problems;
+  /** @param {Status} status */
+  showCluster(status) {
+    this.#status = status;
+    this.#ofCluster = status.problems;
     this.draw();
   }
 
@@ -89,13 +99,15 @@ class Problems {
   #verdict(items) {
     if (obstacle.isUnknown) return [dot("unknown"), "The state of the cluster is unknown"];
     if (obstacle.problem) return [dot("wrong"), obstacle.problem];
+    const unreachable = this.#status && unreachableText(this.#status);
+    if (unreachable) return [dot("wrong"), unreachable];
     const urgent = items.filter(({ shape }) => shape !== "unknown");
     if (urgent.length > 0) {
       const amount = `${this.#ofZones?.more ? "At least " : ""}${count(urgent.length, "problem")}`;
       return [dot(urgent[0].shape), `${amount} ${urgent.length === 1 ? "needs" : "need"} attention`];
     }
     if (!this.#ofZones) return [dot("unknown"), "Checking the zones…"];
-    return [dot(), this.#ofZones.note ? "No problems are reported" : "Everything is all right"];
+    return [dot(), this.#ofZones.note ? "No problems are reported" : "All systems are working"];
   }
 
   draw() {
@@ -109,12 +121,14 @@ class Problems {
       (a, b) => order.indexOf(a.shape) - order.indexOf(b.shape),
     );
     const shown = items.slice(0, PROBLEMS_LISTED_MAX);
-    const row = (/** @type {Item} */ { shape, subject, text, href }) =>
-      h("li", dot(shape), h("div", h("b", subject), h("p.help", text)), h("a.link", { href }, "Remedy"));
+    const row = (/** @type {Item} */ { shape, subject, text, remedy, href }) =>
+      h("li", dot(shape), h("div", h("b", subject), h("p.soft", text, remedy && ` ${remedy}`)), h("a.button", { href }, "Show"));
+    const status = !obstacle.isUnknown && this.#status;
     update(this.title, this.#verdict(items));
+    update(this.summary, status && `${serviceText(status, obstacle)} ${toleranceText(status)}`);
     update(
       this.list,
-      items.length > 0 ? h("ul.items", shown.map(row)) : this.#ofZones && h("p.soft", "None."),
+      items.length > 0 ? h("ul.items", shown.map(row)) : this.#ofZones && h("p.soft", "Nothing needs your attention."),
       items.length > shown.length &&
         h(
           "p.help",
@@ -171,22 +185,18 @@ export async function overview({ signal }) {
   const problems = new Problems();
   const problemCard = card("Problems", false, problems.list);
   const pending = new Pending(problemCard);
-  const facts = h("div.facts");
-  const [changes, traffic, backups] = [h("div.loading"), h("div.loading"), h("div.loading")];
-  const map = new ClusterMap();
-  const body = h(
-    "div.overview",
-    h("div", problemCard, card("Changes", seesAll() && "audit", changes)),
-    h(
-      "div",
-      first && card("Gossip and pheromone routing", "swarm", map.element),
-      h(
-        "div.pair",
-        card("Traffic", seesAll() && "traffic", traffic),
-        first && card("QuantumBackup", "backups", backups),
-      ),
-    ),
-  );
+  const [changes, caption] = [h("div.loading"), h(first ? "div.loading.caption" : "div.loading")];
+  const [figures, map, traffic] = [new Figures(signal), new ClusterMap(), new ClusterTraffic()];
+  const changeCard = card("Changes", seesAll() && "audit", changes);
+  const body = first
+    ? h(
+        "div.overview",
+        figures.element,
+        h("div.lists-column", problemCard, changeCard),
+        h("div.map-column", card("Gossip and pheromone routing", "swarm", map.element)),
+        card("Traffic", "traffic", traffic.plot.element, caption),
+      )
+    : h("div.overview.limited", h("div", problemCard), h("div", changeCard), card("Traffic", false, caption));
   problems.title.setAttribute("aria-live", "polite");
   problems.draw();
   const checkZones = () => {
@@ -195,27 +205,20 @@ export async function overview({ signal }) {
   };
   checkZones();
   events.addEventListener("availability", () => problems.draw(), { signal });
-  repeat(signal, REFRESH_MILLIS, changes, changeSummary);
-  repeat(signal, REFRESH_MILLIS, traffic, trafficSummary);
+  repeat(signal, REFRESH_MILLIS, changes, () => changeSummary((marks) => traffic.mark(marks)));
+  repeat(signal, REFRESH_MILLIS, caption, first ? () => traffic.load((each) => figures.showTraffic(each)) : ownTraffic);
   const recheck = setInterval(() => document.hidden || checkZones(), SLOW_REFRESH_MILLIS);
   signal.addEventListener("abort", () => clearInterval(recheck));
   if (first) {
-    const showBackups = backupSummary(signal, backups);
     followStatus(first, signal, (status) => {
       const nodes = nodesOf(status);
-      const rate = totalRate(nodes);
-      problems.showCluster(status.problems);
+      problems.showCluster(status);
       pending.show(status.pending?.steps ?? []);
-      showBackups(status.problems);
+      figures.showNodes(nodes);
+      figures.showBackups(status.problems);
       map.show(nodes, routesOf(nodes));
       body.classList.toggle("outdated", Boolean(obstacle.isUnknown));
-      update(
-        facts,
-        h("a.link", { href: "#/zones" }, count(status.zones, "zone")),
-        h("span", count(nodes.length, "node")),
-        rate !== undefined && h("span", `${count(rate, "query", "queries")} per second`),
-      );
     });
   }
-  return [h("div.head", problems.title, facts), body];
+  return [h("div.head", problems.title, problems.summary), body];
 }

@@ -53,6 +53,15 @@ export const problemId = ({ code, subject }) => `${code} ${subject}`;
 export const messageOf = ({ message, nodes, zone }) =>
   zoneSentence(nodes.length === 1 ? `At ${nodes[0]}: ${message}` : message, zone);
 
+/**
+ * Returns nothing if the message already contains the remedy.
+ * @param {Problem} problem
+ */
+export function remedyOf({ message, remedy }) {
+  const letters = (/** @type {string} */ text) => text.toLowerCase().replace(/\W/g, "");
+  return letters(message).includes(letters(remedy)) ? "" : `${sentence(remedy)}.`;
+}
+
 /** @param {Problem} problem */
 function viewLink({ zone, manual }) {
   if (zone) return h("a.link", { href: `#/zone${query({ name: zone })}` }, "Open ", zoneName({ origin: zone }));
@@ -70,7 +79,7 @@ export function problemDetails(problem) {
     { tabindex: -1 },
     title && h("b", title),
     h("p", `${messageOf(problem)}.`),
-    remedy && h("p", `${sentence(remedy)}. `),
+    remedyOf(problem) && h("p", remedyOf(problem)),
     command && copyable(command),
     h(
       "p.help",

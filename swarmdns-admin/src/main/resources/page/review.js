@@ -2,19 +2,12 @@
 // @ts-nocheck
 
 import { query, send, zonePath } from "./api.js";
+import { linesOf } from "./change-text.js";
 import { dialog, field, h, news } from "./dom.js";
 import { effectFields, overrides } from "./guards.js";
 import { bare, count, unicodeName, warnings } from "./words.js";
 
 const LINES_MAX = 1000;
-
-/** Returns the diff lines of a plan. Omits the SOA record if only its serial has changed. */
-export function linesOf(plan) {
-  const lines = plan.lines.map((line) => line.replace(/ +(\d+) +IN (\S+) +/, " $1 $2 "));
-  const soa = lines.filter((line) => /^\S+ \d+ SOA /.test(line));
-  const rest = new Set(soa.map((line) => line.slice(1).split(" ").toSpliced(5, 1).join(" ")));
-  return soa.length === 2 && rest.size === 1 ? lines.filter((line) => !soa.includes(line)) : lines;
-}
 
 /** Omits comments that are empty or have only changed their position in the RRset. */
 function withoutMovedComments(lines) {

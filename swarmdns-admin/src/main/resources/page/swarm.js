@@ -3,6 +3,7 @@
 import { get } from "./api.js";
 import { obstacle } from "./banner.js";
 import { followStatus, nodesOf, routesOf, totalRate } from "./cluster-state.js";
+import { changeLimit, toleranceText, unreachableText } from "./cluster-verdict.js";
 import { repeat } from "./controls.js";
 import { button, copyable, dialog, dot, h, heading, news, panel, table, update } from "./dom.js";
 import { otherPages } from "./other-nodes.js";
@@ -92,16 +93,8 @@ function problems({ problems: all }, selected) {
 /** @param {Status} status */
 function verdict(status) {
   if (obstacle.isUnknown) return "The state of the cluster is unknown";
-  const silent = status.nodes.filter(({ liveness }) => liveness === "SILENT").map(({ metadata }) => metadata.name);
-  const nodes =
-    silent.length > 0
-      ? `${silent.join(", ")} ${silent.length === 1 ? "is" : "are"} unreachable`
-      : count(status.nodes.length, "node");
-  const cutOff = status.problems.filter(({ code }) => code === "leader-link").flatMap((problem) => problem.nodes);
-  if (!obstacle.problem && cutOff.length > 0)
-    return `${nodes}; some changes fail at ${[...new Set(cutOff)].join(", ")}`;
-  const isSealed = status.problems.some(({ code }) => code === "key-seal");
-  return `${nodes}; ${obstacle.problem?.toLowerCase() ?? `${isSealed ? "only unsigned" : "all"} zones can be changed`}`;
+  const nodes = unreachableText(status) || count(status.nodes.length, "node");
+  return `${nodes}; ${obstacle.problem?.toLowerCase() ?? (changeLimit(status) || "all zones can be changed")}`;
 }
 
 async function secondaryServers() {
@@ -171,6 +164,7 @@ export async function swarm({ parameters, signal }) {
       rate !== undefined && h("span", `${count(rate, "query", "queries")} per second`),
       h("span", count(status.zones, "zone")),
       h("span", `as ${obstacle.isUnknown ? "last " : ""}seen by ${status.asked_node}`),
+      !obstacle.isUnknown && h("span", toleranceText(status)),
     );
     body.classList.toggle("outdated", Boolean(obstacle.isUnknown));
     update(alerts, problems(status, parameters.problem));

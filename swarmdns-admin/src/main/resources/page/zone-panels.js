@@ -2,63 +2,16 @@
 // @ts-nocheck
 
 import { get, isOwner, mayEdit, query, send, zonePath } from "./api.js";
+import { describeChange, differenceOf, keepsSerial } from "./change-text.js";
 import { changeDialog, ignoreMissing } from "./controls.js";
 import { button, copyable, dialog, dot, h, news, panel } from "./dom.js";
 import { effectFields, overrides } from "./guards.js";
 import { split, TYPES } from "./record-types.js";
-import { difference, linesOf, planWarnings, review } from "./review.js";
-import { bare, count, due, localTimes, relative, sentence, splitZone, unicodeName, when } from "./words.js";
-
-/** A history entry that changes at most this many RRsets is described in detail; a larger one shows only a count. */
-const TOLD_MAX = 8;
+import { difference, planWarnings, review } from "./review.js";
+import { bare, due, localTimes, sentence, splitZone, when } from "./words.js";
 
 const SIGNING_POLLS_MAX = 45;
 const SIGNING_POLL_MILLIS = 2000;
-
-const differences = new Map();
-
-function differenceOf(origin, { serial, request_id }) {
-  const id = `${origin} ${serial} ${request_id}`;
-  if (!differences.has(id)) differences.set(id, get(`${zonePath(origin)}/diff?to_serial=${serial}`));
-  return differences.get(id).then(
-    ([plan]) => plan,
-    (error) => {
-      differences.delete(id);
-      throw error;
-    },
-  );
-}
-
-/** A change of privacy keeps the serial, so a diff of that serial would refer to an earlier change. */
-const keepsSerial = (entry) => entry.serial === entry.serial_before;
-
-async function told(origin, entry) {
-  if (entry.deleted) return "Deleted";
-
-  if (entry.whole_zone) return entry.created ? "Created" : "Whole zone replaced";
-  if (keepsSerial(entry)) return "Changed without a new serial";
-  // An older node reports only the total, which includes the SOA record.
-  const authored = entry.rrsets_authored ?? entry.rrsets_changed - 1;
-  const plan = authored <= TOLD_MAX && (await differenceOf(origin, entry).catch(() => false));
-  if (!plan) return `${count(authored, "RRset")} changed`;
-  const records = linesOf(plan)
-    .map((line) => line.match(/^([-+])([^;]\S*) \d+ (\S+) (.*)/))
-    .filter(Boolean);
-  const sets = [...new Set(records.map(([, , owner, type]) => `${unicodeName(relative(owner, origin))} ${type}`))];
-  if (sets.length === 0 && plan.lines.some((line) => /^.; automatic PTR/.test(line)))
-    return "Automatic PTR records configured";
-  if (sets.length === 0)
-    return entry.comment.startsWith("timed change ") ? "No records changed" : "Comments or disabled records changed";
-  const [gone, added] = ["-", "+"].map((sign) =>
-    records
-      .filter((each) => each[1] === sign)
-      .map((each) => each[4])
-      .join(", "),
-  );
-  const isShort = sets.length === 1 && gone !== added && gone.length + added.length < 60;
-  const changed = isShort ? `${gone} → ${added}` : "changed";
-  return [h("code", sets.join(", ")), " ", (!gone && "added") || (!added && "removed") || changed];
-}
 
 /** Shows a change that another view has linked to. The history decides whether the user may see it. */
 export async function showChange(origin, serial) {
@@ -87,9 +40,10 @@ export async function story(origin, length, more, undone) {
         undone(await send("POST", override ? `${path}&override=${override}` : path)),
       );
     const show = async () => dialog(`Serial ${entry.serial}`, difference([await differenceOf(origin, entry)]));
+    const text = await describeChange(origin, entry);
     return h(
       "li",
-      h("div.what", await told(origin, entry), entry.comment && ` (${commentOf(entry)})`),
+      h("div.what", typeof text === "string" ? sentence(text) : text, entry.comment && ` (${commentOf(entry)})`),
       h("span.soft", `${entry.author}, ${when(entry.time_millis)} `),
       !entry.whole_zone &&
         !keepsSerial(entry) &&

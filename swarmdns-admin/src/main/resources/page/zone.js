@@ -9,7 +9,8 @@ import { importText, modeFields, textFields } from "./review.js";
 import { TabList } from "./tab-list.js";
 import { bare, splitZone } from "./words.js";
 import { secondaries, settings, showChange, signing, story } from "./zone-panels.js";
-import { source, trouble } from "./zones.js";
+import { trouble } from "./zone-troubles.js";
+import { source } from "./zones.js";
 
 /** @import { Zone } from "./api-types.js" */
 /** @import { Context, Values } from "./controls.js" */

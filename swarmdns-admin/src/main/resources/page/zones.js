@@ -4,17 +4,12 @@
 import { convert, events, get, isOwner, mayEdit, query, seesAll, send } from "./api.js";
 import { isBlocked, obstacle } from "./banner.js";
 import { button, dialog, dot, field, h, heading, panel, put, table, zoneName } from "./dom.js";
-import { CHECKED_RECORDS_MAX } from "./findings.js";
 import { newZone, privacyField } from "./new-zone.js";
 import { importText, textFields } from "./review.js";
-import { count, inView, items, number, splitZone, when, zoneSentence } from "./words.js";
+import { count, inView, items, number, splitZone, when } from "./words.js";
+import { SCANNED_MAX, trouble, troubledZones } from "./zone-troubles.js";
 
 const PAGE_SIZE = 100;
-
-/** Sorting and counting read every zone, so a cluster with more zones does this only when the user requests it. */
-const SCANNED_MAX = 10_000;
-
-const OWN_ZONES_MAX = 1_000;
 
 /** For each sortable column, the order that the first click selects. */
 const ORDERS = { Zone: "name", Records: "-records", "Last change": "-changed" };
@@ -30,16 +25,6 @@ const FILTERS = {
 
 const address = (name, filter) => `#/zone${query({ name, filter })}`;
 export const openZone = (origin) => location.assign(address(origin));
-
-export function trouble(zone) {
-  if (zone.unreachable) return `No node with this zone is reachable. Start a node of placement group ${zone.group}.`;
-  if (zone.failure) return `The refresh from the primary server failed and will be retried: ${zone.failure}`;
-  if (zone.awaited) return "Waiting for the first transfer from the primary server.";
-  const text = zone.warnings[0]?.text ?? "";
-  // A finding starts with its owner name, which adds nothing at the apex.
-  const apex = `${splitZone(zone.origin).origin}: `;
-  return zoneSentence(text.startsWith(apex) ? text.slice(apex.length) : text, zone.origin);
-}
 
 export const source = (zone) => zone.primaries.join(", ") || (zone.follows_node && `a file on ${zone.follows_node}`);
 
@@ -180,39 +165,6 @@ function recordSearch(text, cluster) {
   if (text.length > 2 && !(cluster.records > 100_000)) search();
   else if (text) put(records, button("Also search in records", search));
   return records;
-}
-
-/** The parts of the overview load at the same time, and share this request. */
-let ownZonesRequest;
-
-/**
- * Lists the zones of a user who is limited to some, and who therefore cannot read the cluster's status.
- * @returns {Promise<any[] | undefined>} nothing if there are too many to summarize
- */
-export function ownZones() {
-  ownZonesRequest ??= get(`overview${query({ limit: OWN_ZONES_MAX })}`).finally(() => {
-    ownZonesRequest = undefined;
-  });
-  return ownZonesRequest.then(({ zones, more }) => (more ? undefined : zones));
-}
-
-async function ownSize() {
-  const zones = await ownZones();
-  return { zones: zones?.length ?? Infinity, records: zones?.reduce((sum, zone) => sum + Number(zone.records), 0) };
-}
-
-/**
- * Finds the zones with problems, as far as the size of the cluster permits. The note names the omitted checks.
- * @param cluster the status; false for a user who is limited to some zones
- * @returns {Promise<{ zones: any[], more?: boolean, note?: string }>}
- */
-export async function troubledZones(cluster) {
-  const onRequest = "are checked only on request, under Zones > With problems.";
-  const size = cluster || (await ownSize());
-  if (size.zones > SCANNED_MAX) return { zones: [], note: `So many zones ${onRequest}` };
-  const findings = size.records <= CHECKED_RECORDS_MAX;
-  const troubled = await get(`overview${query({ only: "troubled", findings })}`);
-  return findings ? troubled : { ...troubled, note: `So many records ${onRequest}` };
 }
 
 export async function zones({ parameters, signal }) {

@@ -1,0 +1,70 @@
+// Describes a change of a zone in one line, such as "www A 192.0.2.80 → 192.0.2.99".
+// @ts-nocheck
+
+import { get, zonePath } from "./api.js";
+import { h } from "./dom.js";
+import { count, relative, unicodeName } from "./words.js";
+
+/** A history entry that changes at most this many RRsets is described in detail; a larger one shows only a count. */
+const DETAILED_RRSETS_MAX = 8;
+
+const DATA_CHARACTERS_MAX = 60;
+
+/** Returns the diff lines of a plan. Omits the SOA record if only its serial has changed. */
+export function linesOf(plan) {
+  const lines = plan.lines.map((line) => line.replace(/ +(\d+) +IN (\S+) +/, " $1 $2 "));
+  const soa = lines.filter((line) => /^\S+ \d+ SOA /.test(line));
+  const rest = new Set(soa.map((line) => line.slice(1).split(" ").toSpliced(5, 1).join(" ")));
+  return soa.length === 2 && rest.size === 1 ? lines.filter((line) => !soa.includes(line)) : lines;
+}
+
+const differences = new Map();
+
+export function differenceOf(origin, { serial, request_id }) {
+  const id = `${origin} ${serial} ${request_id}`;
+  if (!differences.has(id)) differences.set(id, get(`${zonePath(origin)}/diff?to_serial=${serial}`));
+  return differences.get(id).then(
+    ([plan]) => plan,
+    (error) => {
+      differences.delete(id);
+      throw error;
+    },
+  );
+}
+
+/** A change of privacy keeps the serial, so a diff of that serial would refer to an earlier change. */
+export const keepsSerial = (entry) => entry.serial === entry.serial_before;
+
+/** Returns nothing if the lines of the plan contain no records. */
+export function describeRecords(origin, plan) {
+  const records = linesOf(plan)
+    .map((line) => line.match(/^([-+]) ?([^;]\S*) \d+ (\S+) (.*)/))
+    .filter(Boolean);
+  const sets = [...new Set(records.map(([, , owner, type]) => `${unicodeName(relative(owner, origin))} ${type}`))];
+  if (sets.length === 0) return undefined;
+  const [gone, added] = ["-", "+"].map((sign) =>
+    records
+      .filter((each) => each[1] === sign)
+      .map((each) => each[4])
+      .join(", "),
+  );
+  const isShort = sets.length === 1 && gone !== added && gone.length + added.length < DATA_CHARACTERS_MAX;
+  if (isShort && gone && added) return h("code", `${sets[0]} ${gone} → ${added}`);
+  const verb = (!gone && "added") || (!added && "removed") || "changed";
+  return [h("code", sets.join(", ")), ` ${verb}`, isShort && [": ", h("code", gone || added)]];
+}
+
+/** @param entry an entry of the zone's history */
+export async function describeChange(origin, entry) {
+  if (entry.deleted) return "deleted";
+  if (entry.whole_zone) return entry.created ? "created" : "whole zone replaced";
+  if (keepsSerial(entry)) return "changed without a new serial";
+  // An older node reports only the total, which includes the SOA record.
+  const authored = entry.rrsets_authored ?? entry.rrsets_changed - 1;
+  const plan = authored <= DETAILED_RRSETS_MAX && (await differenceOf(origin, entry).catch(() => false));
+  if (!plan) return `${count(authored, "RRset")} changed`;
+  const records = describeRecords(origin, plan);
+  if (records) return records;
+  if (plan.lines.some((line) => /^.; automatic PTR/.test(line))) return "automatic PTR records configured";
+  return entry.comment.startsWith("timed change ") ? "no records changed" : "comments or disabled records changed";
+}
