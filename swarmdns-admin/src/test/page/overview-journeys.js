@@ -9,6 +9,7 @@ import {
   browser,
   click,
   confirm,
+  context,
   dns,
   KEY,
   look,
@@ -149,12 +150,18 @@ test("the summary of the backups remains if their history cannot be read", async
   await see(/[Dd]rill/, card("QuantumBackup"));
 });
 
-test("the cluster view lists the holders of each placement group", async (t) => {
-  const groups = [{ group: 1, zones: "1200", nodes: [{ node: "n1", ready: true }, { node: "n2" }] }];
-  await page.route(/\/groups$/, (route) => route.fulfill({ json: { groups } }));
-  t.after(() => page.unrouteAll());
-  await visit("swarm");
-  await see("n1, n2 (not ready)", page.locator("tr", { hasText: "1,200" }));
+test("the cluster view lists the leader, the voters and the holders of each placement group", async (t) => {
+  const status = await api("GET", "swarm");
+  assert.deepEqual(status.led_groups, status.leader === status.asked_node ? [0] : []);
+  const nodes = [{ node: "n1", ready: true, votes: true }, { node: "n2", ready: true, votes: true }, { node: "n3" }];
+  const groups = [1, 2].map((group) => ({ group, zones: "1200", nodes }));
+  await context.route(/\/groups$/, (route) => route.fulfill({ json: { groups } }));
+  t.after(() => context.unrouteAll());
+  const fields = { groups_without_leader: [2] };
+  const report = { status: { ...status, ...fields }, others: [{ ...status, asked_node: "n2", led_groups: [1] }] };
+  const tab = await openWithStatus(t, "swarm", fields, `event: swarm\ndata: ${JSON.stringify(report)}\n\n`);
+  await tab.getByRole("row", { name: "1 1,200 n2 n1, n2 n1, n2, n3 (not ready)" }).waitFor();
+  await tab.getByRole("row", { name: "2 1,200 None n1, n2" }).waitFor();
 });
 
 test("an audit entry leads to its change in the zone's history", async () => {

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { mkdir } from "node:fs/promises";
 import { test } from "node:test";
 import {
+  api,
   browser,
   click,
   confirm,
@@ -74,6 +75,31 @@ test("a failing vault is repaired, a backup is created, a grant is added, and an
   await confirm("Revoke");
   await page.getByRole("dialog").waitFor({ state: "detached" });
   assert.equal((await fetch(`${NODE}/api`, { headers })).status, 401);
+});
+
+test("an administrator's certificate is listed, and revoked with a key that may manage the cluster", async () => {
+  await visit("keys");
+  await click("Revoke the certificate of lee");
+  await type("API key that may manage the cluster", process.env.CLUSTER_KEY);
+  await confirm("Revoke");
+  await page.getByRole("cell", { name: "lee", exact: true }).waitFor({ state: "detached" });
+  await saved();
+  assert.ok((await api("GET", "admins")).admins.every(({ name }) => name !== "lee"));
+});
+
+test("a key that may manage the cluster sees and revokes the unused join tokens", async (t) => {
+  const headers = { "X-API-Key": process.env.CLUSTER_KEY };
+  const body = JSON.stringify({ role: "WITNESS", node: "n9", valid_seconds: 600 });
+  const created = await fetch(`${NODE}/api/v1/servers/localhost/tokens`, { method: "POST", headers, body });
+  assert.equal(created.status, 201, await created.text());
+  const tab = await browser.newPage();
+  t.after(() => tab.close());
+  await tab.addInitScript((key) => sessionStorage.setItem("swarmdns-session", key), process.env.CLUSTER_KEY);
+  await tab.goto(`${NODE}/#/keys`);
+  const row = tab.locator("tr", { hasText: "Joins n9 with the role witness" });
+  await row.getByRole("button").click();
+  await tab.getByRole("dialog").getByRole("button", { name: "Revoke" }).click();
+  await row.waitFor({ state: "detached" });
 });
 
 test("the cluster view leads to the production checklist", async () => {

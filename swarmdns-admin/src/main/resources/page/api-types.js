@@ -43,6 +43,7 @@
  * @typedef {{ asked_node: string, time_millis: string, committed_index: string, queries: string, zones: string,
  *   records: string, nodes: NodeStatus[], trails: Trail[], problems: Problem[],
  *   pending?: { steps: PendingEntry[] }, expired_zones: string, groups_without_leader: number[],
+ *   led_groups?: number[],
  *   failure_tolerance?: { verdict: string, reason: string } }} Status
  */
 

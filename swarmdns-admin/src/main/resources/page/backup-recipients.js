@@ -1,7 +1,8 @@
 // Adds and removes backup recipients. A recipient can decrypt every secret of the cluster, so a browser session is not
 // sufficient: each change needs an API key that may manage the cluster.
 
-import { isOwner, me, send, sendWithKey } from "./api.js";
+import { isOwner } from "./api.js";
+import { authorizationFields, sendAuthorized } from "./cluster-key.js";
 import { changeDialog, confirmAccess, removeButton, section } from "./controls.js";
 import { button, copyable, field, h, news, table } from "./dom.js";
 import { when } from "./words.js";
@@ -9,28 +10,6 @@ import { when } from "./words.js";
 /** @import { Redraw } from "./controls.js" */
 
 const PUBLIC_KEY = /^swarmdns-recipient-1:[\w-]{1622}$/;
-
-/** @param {string} command makes the same change with swarmctl */
-const authorizationFields = (command) =>
-  !me.manage_cluster && [
-    field("API key that may manage the cluster", "secret", {
-      type: "password",
-      required: true,
-      help: "Your sign-in cannot change recipients. The page uses this key once and does not store it. To create one:",
-    }),
-    copyable("swarmctl api-key create backup-setup --level owner --manage-cluster --valid 1h"),
-    h("p.help", "Or make the change without the page:"),
-    copyable(command),
-  ];
-
-/**
- * @param {string | undefined} secret
- * @param {string} method
- * @param {string} path
- * @param {object} [body]
- */
-const sendAuthorized = (secret, method, path, body) =>
-  secret ? sendWithKey(secret.trim(), method, path, body) : send(method, path, body);
 
 /** @param {Redraw} again */
 export function addRecipient(again) {

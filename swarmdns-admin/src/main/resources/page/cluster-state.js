@@ -139,6 +139,16 @@ export const nodesOf = (status) =>
     };
   });
 
+/**
+ * Returns the nodes that report that they lead a placement group. There can be two for a moment after an election.
+ * @param {Status} status
+ * @param {number} group
+ */
+export function leadersOf(status, group) {
+  const others = [...reports.values()].map(({ now }) => now).filter(({ asked_node }) => asked_node !== status.asked_node);
+  return [status, ...others].filter(({ led_groups }) => led_groups?.includes(group)).map(({ asked_node }) => asked_node);
+}
+
 /** @param {Trail} trail */
 function faultOf({ connected, ejected, failure_rate }) {
   if (!connected) return "not connected";

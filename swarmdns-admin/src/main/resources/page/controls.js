@@ -18,6 +18,13 @@ export const section = (title, actions, ...content) =>
   h("section.panel.setting", { "aria-label": title }, h("div.title", h("h2", title), h("div.push", actions)), content);
 
 /**
+ * The content of an empty list.
+ * @param {string} purpose
+ * @param {string} example
+ */
+export const none = (purpose, example) => h("p.soft.none", `None. ${purpose}, for example: `, h("code", example));
+
+/**
  * @param {string} label
  * @param {{ name: string, checked?: boolean }} attributes
  */

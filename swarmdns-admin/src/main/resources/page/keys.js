@@ -1,9 +1,10 @@
-// The access view: invitations, browser sessions, API keys, TSIG keys and grants.
+// The access view: invitations, browser sessions, certificates, API keys, TSIG keys and grants.
 // @ts-nocheck
 
 import { convert, get, isOwner, me, send } from "./api.js";
-import { changeDialog, confirmAccess } from "./controls.js";
-import { button, choice, copyable, dialog, domainName, field, h, heading, panel, put, table } from "./dom.js";
+import { administratorSection, joinTokenSection } from "./certificate-access.js";
+import { changeDialog, confirmAccess, none, section } from "./controls.js";
+import { button, choice, copyable, dialog, domainName, field, h, heading, news, put, table } from "./dom.js";
 import { bare, items, scope, sentence, when } from "./words.js";
 import { clients } from "./zone-grants.js";
 
@@ -80,7 +81,7 @@ function invite(again) {
 
 function presence(key) {
   if (key.name === me.name) return "You, in this browser";
-  if (key.purpose === "LINK") return `Invited by ${key.invited_by}, not accepted yet`;
+  if (key.purpose === "LINK") return key.invited_by ? `Invited by ${key.invited_by}, not accepted yet` : "Sign-in link, not used yet";
   return `Signed in ${when(key.created_millis)}${key.invited_by && `, invited by ${key.invited_by}`}`;
 }
 
@@ -122,27 +123,28 @@ function newGrant(again) {
 }
 
 export async function keys({ again }) {
-  const [api, { grants }] = await Promise.all([isOwner() && get("api-keys"), get("grants")]);
-  const revoke = (name, path) =>
+  const [api, { grants }, { admins }, tokens] = await Promise.all([isOwner() && get("api-keys"), get("grants"), get("admins"), isOwner() && joinTokenSection(again)]);
+  const revoke = (name, path, warnings = []) =>
     isOwner() &&
     button(
       "Revoke",
       () =>
-        dialog(`Revoke ${name}`, h("p", "This takes effect immediately on all nodes."), "Revoke", () =>
+        dialog(`Revoke ${name}`, [h("p", "This takes effect immediately on all nodes."), news(warnings)], "Revoke", () =>
           send("DELETE", path).then(again),
         ),
       "bare.danger",
       `Revoke ${name}`,
     );
-  const section = (title, add, columns, rows) =>
-    h(
-      "section.panel",
-      h("div.title", h("h2", title), isOwner() && add),
-      rows.length > 0 ? table([...columns, ".actions"], rows, "stacked") : h("p.soft", "None."),
-    );
+  const list = (title, empty, add, columns, rows) =>
+    section(title, isOwner() && add, rows.length > 0 ? table([...columns, ".actions"], rows, "stacked") : empty);
+  const otherAccess = (person) =>
+    admins
+      .filter(({ name }) => name === person)
+      .map(({ name }) => `${name} also has a certificate, and can sign in again until you revoke that too.`);
   const tsigSection = (tsig) =>
-    section(
+    list(
       "TSIG keys",
+      none("A TSIG key signs zone transfers or dynamic updates", "transfer-key"),
       button("New TSIG key", () => newTsigKey(again)),
       ["Name.name", "Algorithm.wide"],
       tsig.map((key) => [
@@ -155,9 +157,9 @@ export async function keys({ again }) {
       ]),
     );
   // Listing TSIG keys requires a leader, so the view does not wait for them for long.
-  const tsigPanel = h("div.panel", panel("TSIG keys", h("p.soft", "Waiting for the cluster's leader…")));
+  const tsigPanel = h("div.panel", section("TSIG keys", false, h("p.soft", "Waiting for the cluster's leader…")));
   const loading = get("tsigkeys")
-    .then(tsigSection, (error) => panel("TSIG keys", h("p.soft", `Not available: ${error.message}.`)))
+    .then(tsigSection, (error) => section("TSIG keys", false, h("p.soft", `Not available: ${error.message}.`)))
     .then((content) => put(tsigPanel, content));
   await Promise.race([loading, new Promise((resolve) => setTimeout(resolve, 1000))]);
   const time = (millis) => (millis > 0 ? when(millis) : "never");
@@ -173,26 +175,30 @@ export async function keys({ again }) {
         ),
     ),
     api &&
-      section(
+      list(
         "People",
+        none("An invitation gives a colleague access in the browser", "kim@example.org"),
         false,
         ["Name.name", "Access", "Expires.wide"],
         api.keys
-          .filter((key) => key.purpose === "SESSION" || key.invited_by)
+          .filter((key) => key.purpose !== "PROGRAM")
           .toSorted((a, b) => a.created_by.localeCompare(b.created_by))
           .map((key) => [
             [key.created_by, h("p.help", presence(key))],
             may(key),
             time(key.expires_millis),
             revoke(
-              `the ${key.purpose === "LINK" ? "invitation" : "session"} of ${key.created_by}`,
+              `the ${key.purpose === "SESSION" ? "session" : key.invited_by ? "invitation" : "sign-in link"} of ${key.created_by}`,
               `api-keys/${key.name}`,
+              otherAccess(key.created_by),
             ),
           ]),
       ),
+    administratorSection(admins, again),
     api &&
-      section(
+      list(
         "API keys",
+        none("An API key gives a program access to some zones or names", "certbot"),
         button("New API key", () => newApiKey(again)),
         ["Name.name", "Access", "Created by.wide", "Last used.wide", "Expires.wide"],
         api.keys
@@ -207,8 +213,9 @@ export async function keys({ again }) {
           ]),
       ),
     tsigPanel,
-    section(
+    list(
       "Grants for queries, zone transfers, updates and NOTIFY",
+      none("A grant allows an operation for a network or a TSIG key", "transfer example.org from 192.0.2.53"),
       button("New grant", () => newGrant(again)),
       ["Client", "Operation", "Scope"],
       grants.map(({ number, grant }) => [
@@ -220,6 +227,12 @@ export async function keys({ again }) {
         scope(grant),
         revoke(`grant ${number}`, `grants/${number}`),
       ]),
+    ),
+    tokens,
+    h(
+      "p.footnote.more",
+      "Each node's configuration admits the users of OpenID Connect, so they can sign in again after a revocation. ",
+      "Whoever can use a node's Unix socket has full access.",
     ),
   ];
 }

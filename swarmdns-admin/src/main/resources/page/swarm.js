@@ -2,7 +2,7 @@
 
 import { get } from "./api.js";
 import { obstacle } from "./banner.js";
-import { followStatus, nodesOf, routesOf, totalRate } from "./cluster-state.js";
+import { followStatus, leadersOf, nodesOf, routesOf, totalRate } from "./cluster-state.js";
 import { changeLimit, toleranceText, unreachableText } from "./cluster-verdict.js";
 import { repeat } from "./controls.js";
 import { button, copyable, dialog, dot, h, heading, news, panel, table, update } from "./dom.js";
@@ -14,6 +14,8 @@ import { count, number, sentence } from "./words.js";
 /** @import { Problem, Status } from "./api-types.js" */
 /** @import { ClusterNode, Route } from "./cluster-state.js" */
 /** @import { Context } from "./controls.js" */
+
+/** @typedef {{ group: number, zones: string, nodes: { node: string, ready: boolean, votes: boolean }[] }} Group */
 
 const ROUTES_LISTED_MAX = 30;
 const ROUTE_ORDER = ["broken", "busy", "idle"];
@@ -107,25 +109,32 @@ async function secondaryServers() {
   return rows.length > 0 && panel("Secondary servers", table(["Server.state", "State"], rows));
 }
 
-/** Explains the relayed queries. Without further groups, every node holds all zones. */
-async function placementGroups() {
-  /** @type {{ groups: { group: number, zones: string, nodes: { node: string, ready: boolean }[] }[] }} */
-  const { groups } = await get("groups");
-  const rows = groups
-    .filter(({ group }) => group > 0)
-    .map(({ group, zones, nodes }) => [
+/**
+ * Explains the relayed queries. Without further groups, every node holds all zones.
+ * @param {Group[]} groups
+ * @param {Status} status
+ */
+function groupTable(groups, status) {
+  const names = (/** @type {string[]} */ votes) =>
+    status.nodes.filter(({ vote }) => votes.includes(vote)).map(({ metadata }) => metadata.name);
+  const leaderless = [dot("wrong"), "None"];
+  const rows = groups.map(({ group, zones, nodes }) => {
+    if (group === 0) return [0, number(zones), names(["LEADER"])[0] ?? leaderless, names(["LEADER", "VOTER"]).join(", "), "All nodes"];
+    const voters = nodes.filter(({ votes }) => votes).map(({ node }) => node);
+    const leader = leadersOf(status, group).join(", ");
+    return [
       group,
       number(zones),
+      leader || (status.groups_without_leader.includes(group) ? leaderless : h("span.soft", "Unknown")),
+      voters.join(", "),
       nodes.map(({ node, ready }) => (ready ? node : `${node} (not ready)`)).join(", "),
-    ]);
+    ];
+  });
   return (
-    rows.length > 0 &&
+    groups.some(({ group }) => group > 0) &&
     panel("Placement groups", [
-      table(["Group", "Zones", "Held by"], rows),
-      h(
-        "p.help.more",
-        "The holders of a group elect their own leader, and the other nodes relay its queries to them. Every node holds group 0. The zone list marks the zones of the other groups.",
-      ),
+      table(["Group", "Zones", "Leader.state", "Voters", "Held by"], rows),
+      h("p.footnote", "The other nodes relay a group's queries to its holders. The zone list marks each zone's group."),
     ])
   );
 }
@@ -155,7 +164,12 @@ export async function swarm({ parameters, signal }) {
     ),
   );
   title.setAttribute("aria-live", "polite");
-  followStatus(await get("swarm"), signal, (status) => {
+  /** @type {Status} */
+  let latest = await get("swarm");
+  /** @type {Group[]} */
+  let placement = [];
+  followStatus(latest, signal, (status) => {
+    latest = status;
     const nodes = nodesOf(status);
     const [routes, rate] = [routesOf(nodes), totalRate(nodes)];
     update(title, verdict(status));
@@ -170,9 +184,14 @@ export async function swarm({ parameters, signal }) {
     update(alerts, problems(status, parameters.problem));
     update(list, nodeTable(nodes));
     update(routeList, routeTable(routes));
+    if (placement.length > 0) update(groups, groupTable(placement, status));
     map.show(nodes, routes);
   });
-  repeat(signal, REFRESH_MILLIS, groups, placementGroups);
+  repeat(signal, REFRESH_MILLIS, groups, async () => {
+    placement = []; // An error then stays visible.
+    placement = (await get("groups")).groups;
+    return groupTable(placement, latest);
+  });
   repeat(signal, REFRESH_MILLIS, others, secondaryServers);
   const checklist = h("a.link.push", { href: "#/checklist" }, "Production checklist");
   return [h("div.head", title, checklist, facts), body];

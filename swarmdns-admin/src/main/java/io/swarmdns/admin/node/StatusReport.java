@@ -98,6 +98,11 @@ record StatusReport(
     settings
         .nodes()
         .forEach((name, enrolled) -> status.addNodes(node(name, enrolled, log, leader)));
+    for (var handlers : held) {
+      if (handlers.group().log().status().isLeader()) {
+        status.addLedGroups(handlers.group().number());
+      }
+    }
     var unreachable =
         held.stream()
             .map(GroupHandlers::group)
