@@ -72,17 +72,27 @@ export async function visit(place) {
   await page.locator("[data-previous]").waitFor({ state: "detached" });
 }
 
+/** Runs in the browser. The stream stays open and sends comments, so that the page never considers the node lost. */
+function replaceEventStream(events) {
+  const original = fetch;
+  const start = (stream) => {
+    stream.enqueue(new TextEncoder().encode(events));
+    setInterval(() => stream.enqueue(new TextEncoder().encode(":\n\n")), 500);
+  };
+  globalThis.fetch = async (url, options) =>
+    url.endsWith("/events") ? new Response(new ReadableStream({ start })) : original(url, options);
+}
+
 /**
  * Opens a view in a new tab, with some fields of the cluster's status replaced.
  * @param {string} [events] the event stream; by default, the tab receives no later status
  */
-export async function openWithStatus(t, place, fields, events) {
+export async function openWithStatus(t, place, fields, events = "") {
   const json = { ...(await api("GET", "swarm")), ...fields };
   const tab = await context.newPage();
   t.after(() => tab.close());
   tab.on("pageerror", (error) => faults.push(error.stack));
-  await tab.route(/\/events$/, () => {});
-  if (events) await tab.route(/\/events$/, (route) => route.fulfill({ body: events }), { times: 1 });
+  await tab.addInitScript(replaceEventStream, events);
   await tab.route(/\/localhost\/swarm$/, (route) => route.fulfill({ json }));
   await tab.goto(`${NODE}/#/${place}`);
   return tab;
