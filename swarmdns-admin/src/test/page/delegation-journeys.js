@@ -2,13 +2,13 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { api, click, confirm, look, page, saved, see, visit, ZONE } from "./harness.js";
+import { api, click, confirm, look, page, saved, see, showTab, visit, ZONE } from "./harness.js";
 
 test("a child zone is delegated after a preview, and its parent marks the records", async () => {
   await api("POST", "zones", { name: "parent.example.", kind: "Native", zone: ZONE });
   await api("POST", "zones", { name: "team.parent.example.", kind: "Native", nameservers: ["ns.provider.example."] });
   await visit("zone?name=team.parent.example");
-  await click("Settings");
+  await showTab("Settings");
   await see("are maintained by hand");
   await click(/^Delegate$/);
   await see(/^\+ team\.parent\.example\. \d+ IN NS ns\.provider\.example\.$/);
@@ -20,7 +20,7 @@ test("a child zone is delegated after a preview, and its parent marks the record
   await see("managed by the cluster");
 
   await visit("zone?name=team.parent.example");
-  await click("Settings");
+  await showTab("Settings");
   await click("Stop managing");
   await confirm("Stop managing");
   await saved();

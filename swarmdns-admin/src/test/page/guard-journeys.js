@@ -8,7 +8,7 @@ test("the deletion of a busy name in a protected zone needs an override", async 
   await api("POST", "zones", { name: "safe.example.", kind: "Native", zone: ZONE });
   await dns.resolve4("blog.safe.example");
   await visit("zone?name=safe.example");
-  await showTab("Protection");
+  await showTab("Settings");
   await page.getByRole("switch", { name: "Protect this zone" }).click();
   await see("queries have been observed only since");
   await confirm("Close");
@@ -41,7 +41,7 @@ test("a dangling record is shown in its row and in the zone list", async () => {
   await visit("zones?only=troubled");
   await see("blog.safe.example.: the target");
   await visit("zone?name=safe.example");
-  await showTab("More");
+  await showTab("Settings");
   await click("Delete zone");
   await page.getByLabel("Override in-use").check();
   await page.getByLabel("Override locked").check();
@@ -96,7 +96,7 @@ test("the draft and the previews show the findings that a change would add, in a
   await api("POST", "zones", { name: "sub.marked.example.", kind: "Native", zone: ZONE });
   await replace("client.example.", "wiki.client.example.", "CNAME", "www.sub.marked.example.");
   await visit("zone?name=sub.marked.example");
-  await showTab("More");
+  await showTab("Settings");
   await click("Delete zone");
   await see("wiki.client.example.: the target www.sub.marked.example. does not exist", dialog);
   await confirm("Delete zone");

@@ -15,7 +15,7 @@ async function createSigned(name, ttl) {
 test("the DS step names the TTL that it waits for", async () => {
   await api("PUT", "signing-policies/quick", { policy: { key_ttl_seconds: 1, spread_seconds: 1 } });
   await createSigned("slow.example.", 86400);
-  await visit("zone-settings?name=slow.example.");
+  await visit("zone?name=slow.example.&tab=dnssec");
   await see(/waits for the TTL of slow.example. \w+ \(86400 s\) plus the propagation delay \(1 s\)/);
   await api("DELETE", "zones/slow.example.");
 });
@@ -40,6 +40,8 @@ test("a DS record for the registrar is listed until it is confirmed, and is no p
   assert.equal(await page.locator("tbody tr:not(.remark)").count(), 1);
   await visit("overview");
   await region(page, "Pending steps").getByRole("link", { name: "quick.example" }).click();
+  await page.getByRole("button", { name: "Confirm DS change" }).waitFor();
+  assert.deepEqual(await page.locator("main button.main:visible").allTextContents(), ["Confirm DS change"]);
   await click("Confirm DS change");
   await confirm("Confirm DS change");
   await page.locator("dialog").first().waitFor({ state: "detached" });

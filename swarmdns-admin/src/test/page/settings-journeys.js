@@ -59,7 +59,7 @@ test("the history counts only authored RRsets, and never covers Commit", async (
 });
 
 test("a zone becomes private, gets a query grant after a confirmation, and becomes public", async () => {
-  await click("Settings");
+  await showTab("Settings");
   await click("Make private");
   await see("automatic PTR records in public reverse zones");
   await confirm("Make private");
@@ -80,10 +80,9 @@ test("a zone becomes private, gets a query grant after a confirmation, and becom
   await confirm("Make public");
   await saved();
   await see("Everyone can query this zone");
-  await click("Records");
   await showTab("History");
   await see("Changed without a new serial (made public)");
-  await click("Settings");
+  await showTab("Settings");
 });
 
 test("updates are allowed for one name", async () => {
@@ -113,8 +112,8 @@ test("a secondary server gets a transfer grant, and is removed with its last zon
   await confirm("Revoke");
   await see("No grant allows transfers");
   for (const zone of ["daily.example", "2.0.192.in-addr.arpa"]) {
-    await visit(`zone-settings?name=${zone}`);
-    await see(`Settings of ${zone}`);
+    await visit(`zone?name=${zone}&tab=settings`);
+    await page.getByRole("heading", { name: zone }).waitFor();
     await click(`Remove ${address}`);
     await confirm("Remove");
     await page.locator("dialog").first().waitFor({ state: "detached" });
@@ -125,11 +124,11 @@ test("a secondary server gets a transfer grant, and is removed with its last zon
 test("a ZSK rollover publishes a new key", async () => {
   await api("PUT", "signing-policies/split", { policy: { two_keys: true } });
   await api("POST", "zones/2.0.192.in-addr.arpa./signing", { policy: "split" });
-  await visit("zone-settings?name=2.0.192.in-addr.arpa.");
+  await visit("zone?name=2.0.192.in-addr.arpa.&tab=dnssec");
   await click("Roll over keys");
   await confirm("Start rollover");
   await saved();
-  await section("DNSSEC").locator("tbody tr").nth(2).waitFor();
+  await section("Keys").locator("tbody tr").nth(2).waitFor();
   await click("Roll over keys");
   await confirm("Start rollover");
   await see("No rollover was started");
@@ -137,6 +136,7 @@ test("a ZSK rollover publishes a new key", async () => {
 });
 
 test("a reverse zone follows a forward zone, and the audit log lists the change", async () => {
+  await showTab("Settings");
   await click("Choose zones");
   await type("Forward zones", "daily.example");
   await confirm("Save");
@@ -166,8 +166,8 @@ test("a reader sees the settings, but no button that changes them", async () => 
   await reader.addInitScript((key) => sessionStorage.setItem("swarmdns-session", key), secret);
   await reader.goto(`${NODE}/#/zone-settings?name=daily.example`);
   await see("127.0.0.0/8", reader);
-  const buttons = reader.locator("main button", { hasNotText: "Copy" });
-  assert.deepEqual(await buttons.allTextContents(), ["Records", "Audit log"]);
+  const buttons = reader.locator(".story button:enabled");
+  assert.deepEqual(await buttons.allTextContents(), ["Audit log"]);
   await reader.close();
   await api("DELETE", "zones/daily.example.");
 });

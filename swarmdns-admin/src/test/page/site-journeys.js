@@ -29,6 +29,14 @@ test("an address is found on a phone screen in dark mode", async () => {
   await see("History");
   await page.emulateMedia({ colorScheme: "dark" });
   await look("phone");
+  await visit("zone?name=example.org");
+  assert.ok((await page.locator(".records tbody tr").first().boundingBox()).y < 380, "the records start in the upper half");
+  await click("More");
+  await page.getByRole("button", { name: "Export" }).waitFor();
+  await click("Menu");
+  await page.getByRole("link", { name: "Audit" }).click();
+  await page.getByRole("heading", { name: "Audit log" }).waitFor();
+  await page.getByRole("navigation").waitFor({ state: "hidden" });
   for (const [place, text] of [
     ["overview", "restorable since"],
     ["zone?name=example.org", "blog"],

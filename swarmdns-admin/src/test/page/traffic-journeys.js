@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { api, click, confirm, dns, look, page, see, visit, ZONE } from "./harness.js";
+import { api, click, confirm, dns, look, page, see, showTab, visit, ZONE } from "./harness.js";
 
 test("the traffic of a zone leads to the deletion of a name that is still queried", async () => {
   await api("POST", "zones", { name: "busy.example.", kind: "Native", zone: ZONE });
@@ -15,7 +15,7 @@ test("the traffic of a zone leads to the deletion of a name that is still querie
   await visit("traffic");
   await see("Busiest zones");
   await page.getByRole("link", { name: "busy.example" }).click();
-  await page.getByRole("heading", { name: "Traffic of busy.example" }).waitFor();
+  await page.getByRole("tab", { name: "Traffic", selected: true }).waitFor();
   await click("Show the change");
   await see("192.0.2.8");
   await confirm("Close");
@@ -39,7 +39,7 @@ test("a long period is fitted to the minutes that have data", async () => {
 });
 
 test("the record table is sorted and filtered by usage", async () => {
-  await click("Records");
+  await showTab("Records");
   await page.getByLabel("Filter by usage").selectOption("90d");
   await see("The observation is shorter than the period");
   // The queried alias blog needs both addresses of www.

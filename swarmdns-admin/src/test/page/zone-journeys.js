@@ -251,6 +251,9 @@ test("a zone is signed, and its DS record is copied", async () => {
   }
   assert.match(copied.join(" "), /^\d+ 13 2 [0-9a-f]{64}$/i);
   assert.equal(await size.textContent(), unsigned);
+  await see(/^Key \d+ was created$/, page.locator(".steps .done"));
+  await see(/\d{4}, \d\d:\d\d$/, page.locator(".steps .current .date"));
+  await page.locator(".dangerous").getByRole("button", { name: "Disable DNSSEC" }).waitFor();
   await look("signed");
 });
 
@@ -278,7 +281,7 @@ test("markup and formulas in a zone are shown as text, even after deleting and u
   await look("markup");
   assert.equal(await page.locator(":is(main, dialog) :is(img, script, svg, b)").count(), 0);
   await confirm("Close");
-  await showTab("More");
+  await showTab("Settings");
   await click("Delete zone");
   await confirm("Delete zone");
   await click("Deleted");

@@ -18,6 +18,15 @@ export const section = (title, actions, ...content) =>
   h("section.panel.setting", { "aria-label": title }, h("div.title", h("h2", title), h("div.push", actions)), content);
 
 /**
+ * Sets the actions apart that can interrupt the service.
+ * @param {...(false | [consequence: string, control: unknown])} actions
+ */
+export function dangerSection(...actions) {
+  const rows = actions.flatMap((action) => (action && action[1] ? [h("div.title", h("p.soft", action[0]), action[1])] : []));
+  return rows.length > 0 && h("section.panel.setting.dangerous", h("h2", "Dangerous actions"), rows);
+}
+
+/**
  * The content of an empty list.
  * @param {string} purpose
  * @param {string} example

@@ -1,7 +1,8 @@
 // The change guards: the effects in a preview, the overrides, and a zone's protection panel.
 
 import { isOwner, mayEdit, send, zonePath } from "./api.js";
-import { button, choice, dialog, field, h, news, panel } from "./dom.js";
+import { section } from "./controls.js";
+import { button, choice, dialog, field, h, news } from "./dom.js";
 import { relative, sentence, ttl, when } from "./words.js";
 
 /** @import { Values } from "./controls.js" */
@@ -124,8 +125,12 @@ export function protection(zone, reload) {
   const controllers = [...controller_keys, ...controller_api_keys].map((key) => `${key} (only from in-use)`);
   const exempt = [...exempt_keys, ...exempt_api_keys, ...controllers];
   const period = protect ? `in the last ${ttl(in_use_seconds)}` : "recently";
-  return panel(
+  return section(
     "Protection",
+    [
+      (protect || locks.length > 0) && isOwner() && button("Suspend a guard", suspend),
+      (protect ? mayEdit() : isOwner()) && zone.primaries.length === 0 && button("Lock records", lock),
+    ],
     h("p", toggle, ` Refuse mass deletions, and changes that break answers used ${period}.`),
     exempt.length > 0 && h("p.soft", `Exempt keys: ${exempt.join(", ")}`),
     zone.guards?.suspensions.map(({ guard, time_millis }) =>
@@ -144,7 +149,5 @@ export function protection(zone, reload) {
         isOwner() && button("Unlock", () => change({ unlock: [rrset] }), "bare", `Unlock ${label}`),
       );
     }),
-    (protect ? mayEdit() : isOwner()) && zone.primaries.length === 0 && button("Lock records", lock, "bare"),
-    (protect || locks.length > 0) && isOwner() && h("div.panel", button("Suspend a guard", suspend, "bare")),
   );
 }

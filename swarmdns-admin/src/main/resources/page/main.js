@@ -1,6 +1,6 @@
 // The entry point of the page. Shows the view that the URL fragment selects.
 
-import { events, get, listen, me, seesAll, send } from "./api.js";
+import { events, get, listen, me, query, seesAll, send } from "./api.js";
 import "./banner.js";
 import { button, dialog, dot, h, heading, patiently, put, update } from "./dom.js";
 import { overview } from "./overview.js";
@@ -15,7 +15,6 @@ const VIEWS = new Map(
     zones: async (context) => (await import("./zones.js")).zones(context),
     swarm: async (context) => (await import("./swarm.js")).swarm(context),
     zone: async (context) => (await import("./zone.js")).zone(context),
-    "zone-settings": async (context) => (await import("./zone-settings.js")).zoneSettings(context),
     traffic: async (context) => (await import("./traffic.js")).traffic(context),
     views: async (context) => (await import("./views.js")).views(context),
     steering: async (context) => (await import("./steering.js")).steering(context),
@@ -25,7 +24,7 @@ const VIEWS = new Map(
     checklist: async () => (await import("./checklist.js")).checklist(),
   }),
 );
-const PARENT_TABS = { zone: "zones", "zone-settings": "zones", checklist: "swarm" };
+const PARENT_TABS = { zone: "zones", checklist: "swarm" };
 const TABS = {
   overview: "Overview",
   zones: "Zones",
@@ -39,11 +38,22 @@ const TABS = {
 };
 const main = document.querySelector("main");
 const find = document.querySelector(".find input");
+const menu = document.querySelector(".menu");
 const unreachable = h("span.badge");
 let shown = new AbortController();
 
+/** Earlier releases had separate views for the settings and the traffic of a zone. Their bookmarks lead to the tabs. */
+function followOldAddress() {
+  const [path, search] = location.hash.slice(2).split("?");
+  const { name, zone, since } = Object.fromEntries(new URLSearchParams(search));
+  if (path === "zone-settings") history.replaceState(null, "", `#/zone${query({ name, tab: "settings" })}`);
+  if (path === "traffic" && zone) history.replaceState(null, "", `#/zone${query({ name: zone, tab: "traffic", since })}`);
+}
+
 /** Renders the current view. A view receives its parameters, a signal that aborts on leaving, and a redraw function. */
 async function show() {
+  followOldAddress();
+  menu.ariaExpanded = "false";
   const [path, search] = location.hash.slice(2).split("?");
   const name = VIEWS.has(path) ? path : "overview";
   const parameters = Object.fromEntries(new URLSearchParams(search));
@@ -103,6 +113,9 @@ async function adoptSignIn() {
 function start() {
   showAccount();
   announceSignIn();
+  menu.addEventListener("click", () => {
+    menu.ariaExpanded = String(menu.ariaExpanded !== "true");
+  });
   find.addEventListener(
     "input",
     patiently(() => {

@@ -27,7 +27,7 @@ export function pendingOf(zones) {
 }
 
 /** @param {string} origin */
-const zoneLink = (origin) => h("a.link", { href: `#/zone-settings${query({ name: origin })}` }, zoneName({ origin }));
+const zoneLink = (origin) => h("a.link", { href: `#/zone${query({ name: origin, tab: "dnssec" })}` }, zoneName({ origin }));
 
 /**
  * @param {PendingEntry[]} entries

@@ -2,6 +2,7 @@
 
 import { events, get, mayEdit, subscribe } from "./api.js";
 import { obstacle } from "./banner.js";
+import { none } from "./controls.js";
 import { button, dot, h, heading, news, table, update } from "./dom.js";
 import { drain, editPolicy, editPool, explain, MODES, remove, setState, undrain } from "./steering-forms.js";
 import { bare, count, ttl, when } from "./words.js";
@@ -195,7 +196,7 @@ class SteeringView {
         h("h2", "Steering policies"),
         mayEdit() && button("New policy", () => editPolicy(undefined, this.reload)),
       ),
-      rows.length > 0 ? table(["Name.name", "Rules, in order", ".actions"], rows, "stacked") : h("p.soft", "None."),
+      rows.length > 0 ? table(["Name.name", "Rules, in order", ".actions"], rows, "stacked") : none("A policy chooses pools by the location of the client", "continent=EU europe,america"),
     );
   }
 

@@ -1,4 +1,5 @@
 // The traffic view, for the whole cluster or for one zone: a chart and the top lists.
+// @ts-nocheck
 
 import { query, seesAll } from "./api.js";
 import { chart } from "./chart.js";
@@ -11,6 +12,8 @@ import { showChange } from "./zone-panels.js";
 const PERIODS = { "1h": "Hour", "1d": "Day", "7d": "Week", "30d": "Month", "396d": "Year" };
 const ROWS_MAX = 8;
 const REFRESH_MILLIS = 10_000;
+
+const placeOf = (zone, since) => (zone ? `#/zone${query({ name: zone, tab: "traffic", since })}` : `#/traffic${query({ since })}`);
 
 /** Anybody can choose a queried name, so it is shown in its escaped ASCII form, and never as a link. */
 const queriedName = ({ name }) => h("code", { title: name }, bare(name));
@@ -51,7 +54,7 @@ function report(traffic, since, expanded) {
   const { missing_nodes, since_millis, warnings } = traffic.coverage;
   const list = (...parts) => topList(expanded, ...parts);
   const zoneLink = ({ name }) =>
-    h("a", { href: `#/traffic${query({ zone: name, since })}` }, zoneName({ origin: name }));
+    h("a", { href: placeOf(name, since) }, zoneName({ origin: name }));
   const responses = Object.entries(traffic.responses)
     .map(([name, queries]) => ({ name: name.toUpperCase(), queries }))
     .filter(({ queries }) => queries > 0)
@@ -89,7 +92,8 @@ function report(traffic, since, expanded) {
   ];
 }
 
-export async function traffic({ parameters: { zone, since = "1d" }, signal }) {
+/** @param {string | undefined} zone absent for the whole cluster */
+export async function trafficReport(zone, signal, since = "1d") {
   const content = h("div");
   const problem = h("p.problem", { role: "alert" });
   const expanded = new Set();
@@ -108,7 +112,7 @@ export async function traffic({ parameters: { zone, since = "1d" }, signal }) {
   setTimeout(refresh, REFRESH_MILLIS);
   const live = seesAll() ? liveQueries(zone, signal) : {};
   const chip = ([period, label]) => {
-    const onclick = () => location.replace(`#/traffic${query({ zone, since: period })}`);
+    const onclick = () => location.replace(placeOf(zone, period));
     return h(
       "button",
       { type: "button", id: `since-${period}`, "aria-pressed": `${period === since}`, onclick },
@@ -116,14 +120,13 @@ export async function traffic({ parameters: { zone, since = "1d" }, signal }) {
     );
   };
   return [
-    h(
-      "div.head",
-      heading(zone ? ["Traffic of ", zoneName({ origin: zone })] : "Traffic"),
-      h("div.push", live.toggle, zone && button("Records", () => location.assign(`#/zone${query({ name: zone })}`))),
-    ),
+    h("div.periods", h("div.chips", { role: "group", "aria-label": "Period" }, Object.entries(PERIODS).map(chip)), live.toggle),
     live.element,
-    h("div.chips", { role: "group", "aria-label": "Period" }, Object.entries(PERIODS).map(chip)),
     problem,
     content,
   ];
+}
+
+export async function traffic({ parameters, signal }) {
+  return [h("div.head", heading("Traffic")), await trafficReport(undefined, signal, parameters.since)];
 }

@@ -1,7 +1,7 @@
 // The list of DNS views, with the clients and the zones of each view.
 
 import { convert, get, isOwner, mayEdit, query, send } from "./api.js";
-import { changeDialog, removeButton } from "./controls.js";
+import { changeDialog, none, removeButton } from "./controls.js";
 import { button, choice, dialog, field, h, heading, news, table } from "./dom.js";
 import { newZone } from "./new-zone.js";
 import { editView, NEW_VIEW } from "./view-form.js";
@@ -79,6 +79,6 @@ export async function views({ again }) {
           h("p.soft", "A client is in the first view that matches. All other clients are in the default view."),
           table(["View.name", "Clients", "Zones", ".actions"], rows, "stacked"),
         ]
-      : h("p", "There are no views, so all clients see the same zones."),
+      : [h("p", "All clients see the same zones."), none("A view gives some clients their own answers", "office: 192.168.0.0/16")],
   ];
 }

@@ -1,16 +1,17 @@
-// The DNSSEC keys of a zone, and the start of a key rollover.
+// The DNSSEC tab of a zone: its steps, its keys, and the start of a key rollover.
 
 import { get, isOwner, query, send, zonePath } from "./api.js";
-import { changeDialog, ignoreMissing, section } from "./controls.js";
-import { button, choice, h, table } from "./dom.js";
+import { changeDialog, dangerSection, ignoreMissing, section } from "./controls.js";
+import { button, choice, h, news, table } from "./dom.js";
+import { dsPlace, signButton, signingButton, signingSteps, unsignedSteps } from "./signing-steps.js";
 import { bare, sentence, splitZone, when } from "./words.js";
-import { dsPlace, signingSteps } from "./zone-panels.js";
 
 /** @import { Diagnostic, Zone } from "./api-types.js" */
 /** @import { Redraw } from "./controls.js" */
 
 /** @typedef {{ tag: number, algorithm: string, zone: string, entry: string, created_millis: string }} Key */
-/** @typedef {{ keys: Key[], manual: boolean, ending: boolean, parent: string, ds_maintained: boolean }} Signing */
+/** @typedef {{ keys: Key[], manual: boolean, ending: boolean, parent: string, ds_maintained: boolean,
+ *   warnings: string[] }} Signing */
 
 /** @type {Record<string, string | undefined>} */
 const STATES = {
@@ -54,26 +55,26 @@ function roll(zone, status, again) {
  * @param {Zone} zone
  * @param {Redraw} again
  */
-export async function signingKeys(zone, again) {
+export async function dnssec(zone, again) {
   if (zone.overlay) {
-    const base = h("a", { href: `#/zone-settings${query({ name: splitZone(zone.origin).origin })}` }, "base zone");
-    return section("DNSSEC", false, h("p", "An overlay uses the keys of its ", base, "."));
+    const base = h("a", { href: `#/zone${query({ name: splitZone(zone.origin).origin, tab: "dnssec" })}` }, "base zone");
+    return h("p", "An overlay uses the keys of its ", base, ".");
   }
   /** @type {Signing | undefined} */
   const status = await get(`${zonePath(zone.origin)}/signing`).catch(ignoreMissing);
-  const steps = signingSteps(zone, status, again);
-  if (!status) return section("DNSSEC", false, steps);
-  const rows = status.keys.map((key) => [
-    `Key ${key.tag}`,
-    roles(key).join("; "),
-    key.algorithm,
-    when(key.created_millis),
-  ]);
-  return section(
-    "DNSSEC",
-    isOwner() && !status.manual && !status.ending && button("Roll over keys", () => roll(zone, status, again)),
-    table(["Key.name", "State", "Algorithm.wide", "Created.wide"], rows, "stacked"),
-    status.manual && h("p.soft", "The keys are managed manually, so the cluster starts no rollovers."),
-    steps,
-  );
+  if (!status) return zone.is_signed ? h("p", "Signed externally.") : section("Steps", false, unsignedSteps(zone, again));
+  const rows = status.keys.map((key) => [`Key ${key.tag}`, roles(key).join("; "), key.algorithm, when(key.created_millis)]);
+  const disabling = "The zone stays signed until its DS records are removed from the parent zone.";
+  const disable = () => send("PUT", zonePath(zone.origin), { dnssec: false });
+  return [
+    news(status.warnings),
+    section("Steps", status.ending && signButton(zone, "", again), signingSteps(zone, status, again)),
+    section(
+      "Keys",
+      isOwner() && !status.manual && !status.ending && button("Roll over keys", () => roll(zone, status, again)),
+      table(["Key.name", "State", "Algorithm.wide", "Created.wide"], rows, "stacked"),
+      status.manual && h("p.soft", "The keys are managed manually, so the cluster starts no rollovers."),
+    ),
+    !status.ending && dangerSection([disabling, signingButton({ zone, verb: "Disable DNSSEC", kind: "danger", again }, disabling, disable)]),
+  ];
 }

@@ -1,17 +1,13 @@
-// The tabs of a zone other than its records: history, DNSSEC, secondary servers and settings.
+// The history and the dangerous actions of a zone, and the serials of its secondary servers.
 // @ts-nocheck
 
-import { get, isOwner, mayEdit, query, send, zonePath } from "./api.js";
+import { get, mayEdit, query, send, zonePath } from "./api.js";
 import { describeChange, differenceOf, keepsSerial } from "./change-text.js";
-import { changeDialog, ignoreMissing } from "./controls.js";
-import { button, copyable, dialog, dot, h, news, panel } from "./dom.js";
+import { dangerSection, section } from "./controls.js";
+import { button, dialog, dot, h } from "./dom.js";
 import { effectFields, overrides } from "./guards.js";
-import { split, TYPES } from "./record-types.js";
 import { difference, planWarnings, review } from "./review.js";
-import { bare, due, localTimes, sentence, splitZone, when } from "./words.js";
-
-const SIGNING_POLLS_MAX = 45;
-const SIGNING_POLL_MILLIS = 2000;
+import { bare, localTimes, sentence, when } from "./words.js";
 
 /** Shows a change that another view has linked to. The history decides whether the user may see it. */
 export async function showChange(origin, serial) {
@@ -56,110 +52,16 @@ export async function story(origin, length, more, undone) {
   });
   if (items.length === 0) return h("p.soft", "No changes are recorded.");
   return [
-    h("ol", await Promise.all(items)),
+    h("ol.history", await Promise.all(items)),
     (history.more || entries.length > length) && button("Earlier changes", more),
   ];
 }
 
-/** Shows a DS record as the four fields of a registrar's form, and as a whole. */
-function dsFields(data) {
-  const { fields } = TYPES.DS;
-  const entry = (label, value, meaning) =>
-    h(
-      "div",
-      h("dt", label, meaning && ` (${meaning})`),
-      h("dd", h("div", { role: "group", "aria-label": label }, copyable(value))),
-    );
-  const entries = split("DS", data).map((value, i) => entry(fields[i].label, value, fields[i].options?.[value]));
-  return h("div.ds", h("dl", entries), h("details", h("summary", "As one line"), copyable(data)));
-}
-
-/** Key states change shortly after a DS confirmation, without an event. Polls them while the view is open. */
-async function pollSigning(path, status, reload) {
-  const { hash } = location;
-  const stateOf = (each) => JSON.stringify([each?.keys, each?.next]);
-  let shown = stateOf(status);
-  for (let poll = 0; poll < SIGNING_POLLS_MAX; poll++) {
-    await new Promise((resolve) => setTimeout(resolve, SIGNING_POLL_MILLIS));
-    const state = await get(`${path}/signing`)
-      .catch(ignoreMissing)
-      .then(stateOf, () => shown);
-    if (location.hash !== hash) return;
-    if (state !== shown) await reload();
-    shown = state;
-  }
-}
-
-export async function signing(zone, reload) {
-  if (zone.overlay) {
-    const base = h("a", { href: `#/zone${query({ name: splitZone(zone.origin).origin })}` }, "base zone");
-    return panel("DNSSEC", h("p", "An overlay uses the keys of its ", base, "."));
-  }
-  const status = await get(`${zonePath(zone.origin)}/signing`).catch(ignoreMissing);
-  return panel("DNSSEC", signingSteps(zone, status, reload));
-}
-
-/** Returns the place of a zone's DS records. The status omits a parent zone that the user may not see. */
-export function dsPlace({ parent, ds_maintained }) {
-  if (parent) return `in the zone ${bare(parent)}`;
-  return ds_maintained ? "in the parent zone" : "at your registrar";
-}
-
-/** @param status undefined if the cluster does not sign the zone */
-export function signingSteps(zone, status, reload) {
-  const path = zonePath(zone.origin);
-  const ask = (verb, text, action) =>
-    isOwner() &&
-    button(
-      verb,
-      () =>
-        changeDialog({ title: `${verb}: ${bare(zone.origin)}`, content: h("p", text), verb, again: reload }, action),
-      "bare",
-    );
-  const sign = ask(
-    "Sign",
-    "Keys and signatures are managed automatically. Resolvers validate the zone once its parent has the DS record.",
-    () => send("PUT", path, { dnssec: true }),
-  );
-  if (!status) return h("p", zone.is_signed ? "Signed externally." : ["Not signed. ", sign]);
-  const coming = status.keys.filter(({ entry }) => entry === "COMING").map(({ ds }) => ds);
-  const confirmDs = async () => {
-    const reply = await send("POST", `${path}/signing/published`);
-    pollSigning(path, status, reload);
-    return reply;
-  };
-  const isManual = !status.ds_maintained;
-  const waitsForParent = isManual && (status.ending || status.keys.some(({ entry }) => entry === "WANTED"));
-  const recipient = isManual && !status.parent ? "for your registrar" : dsPlace(status);
-  return [
-    h("p", status.next ? `${sentence(status.next)}.` : "Signed. No rollover step is pending."),
-    status.next_millis > 0 && h("p", due(status.next_millis)),
-    status.next_wait && h("p.soft", `This step waits for ${status.next_wait.text}.`),
-    status.pending.filter(({ text }) => text !== status.next).map(({ text }) => h("p", `Also pending: ${text}.`)),
-    status.delegation.length > 0 && [h("p.soft", `DS records ${recipient}:`), status.delegation.map(dsFields)],
-    coming.length > 0 &&
-      isManual &&
-      !status.ending && [h("p.hint", `Do not add these DS records ${dsPlace(status)} yet:`), coming.map(dsFields)],
-    news(status.warnings),
-    waitsForParent &&
-      ask(
-        "Confirm DS change",
-        "Confirm only after the parent zone has changed, or DNSSEC validation will fail.",
-        confirmDs,
-      ),
-    status.ending
-      ? sign
-      : ask("Disable DNSSEC", "The zone stays signed until its DS records are removed from the parent zone.", () =>
-          send("PUT", path, { dnssec: false }),
-        ),
-  ];
-}
-
-export function settings(zone, reload) {
+export function dangerousActions(zone, reload) {
   const path = zonePath(zone.origin);
   const action = (verb, text, run) => [
-    h("p.soft", text),
-    button(verb, () => dialog(`${verb}: ${bare(zone.origin)}`, h("p", text), verb, run)),
+    text,
+    button(verb, () => dialog(`${verb}: ${bare(zone.origin)}`, h("p", text), verb, run), "danger"),
   ];
   const deletion =
     "All nodes stop serving a deleted zone. For a limited time, you can restore it under Zones > Deleted.";
@@ -178,7 +80,7 @@ export function settings(zone, reload) {
       },
     );
   };
-  const actions = [
+  return mayEdit() && dangerSection(
     zone.primaries.length > 0 &&
       !zone.awaited &&
       action(
@@ -186,11 +88,8 @@ export function settings(zone, reload) {
         "Making this zone primary stops the transfers from its primary servers and allows editing.",
         () => send("PUT", path, { kind: "Native" }).then(reload),
       ),
-    !zone.follows_node && [h("p.soft", deletion), button("Delete zone", remove, "danger")],
-  ].filter(Boolean);
-  const element = panel("Zone actions", mayEdit() && actions.length > 0 ? actions : h("p.soft", "None are available."));
-  element.classList.add("settings");
-  return element;
+    !zone.follows_node && [deletion, button("Delete zone", remove, "danger")],
+  );
 }
 
 export async function secondaries(origin) {
@@ -203,5 +102,5 @@ export async function secondaries(origin) {
       h("span.soft", each.problem || `has serial ${each.serial}${each.serial === serial ? "" : `, not ${serial}`}`),
     ),
   );
-  return all.length > 0 && panel("Secondary servers", lines);
+  return all.length > 0 && section("Serials at other servers", false, lines);
 }

@@ -1,21 +1,27 @@
 // The view of one zone: its problems first, and then tabs for the records, the history and the other details.
 
-import { events, get, mayEdit, query, request, zonePath } from "./api.js";
+import { events, mayEdit, query, request, zonePath } from "./api.js";
 import { button, dialog, h, heading, news, put, update, zoneName } from "./dom.js";
-import { protection } from "./guards.js";
 import { RecordList } from "./record-list.js";
 import { Records } from "./records.js";
 import { importText, modeFields, textFields } from "./review.js";
 import { TabList } from "./tab-list.js";
+import { trafficReport } from "./traffic.js";
 import { bare, splitZone } from "./words.js";
-import { secondaries, settings, showChange, signing, story } from "./zone-panels.js";
+import { dnssec } from "./zone-keys.js";
+import { showChange, story } from "./zone-panels.js";
+import { ZoneSettings } from "./zone-settings.js";
 import { trouble } from "./zone-troubles.js";
 import { source } from "./zones.js";
 
 /** @import { Zone } from "./api-types.js" */
 /** @import { Context, Values } from "./controls.js" */
 
-const TABS = { records: "Records", history: "History", dnssec: "DNSSEC", protection: "Protection", more: "More" };
+const TABS = { records: "Records", traffic: "Traffic", history: "History", dnssec: "DNSSEC", settings: "Settings" };
+
+/** @type {Values} the tabs of earlier releases, for their bookmarks */
+const FORMER_TABS = { protection: "settings", more: "settings" };
+
 const HISTORY_STEP = 25;
 const HISTORY_MAX = 1000;
 const RELOAD_DELAY_MILLIS = 1000;
@@ -43,7 +49,14 @@ class ZoneView {
   #actions = h("div.push");
   #facts = h("div.facts");
   #trouble = h("div");
-  #bulk = h("span");
+  #bulk = h("span.push");
+  #settings = new ZoneSettings();
+  #signal;
+  #period;
+  /** @type {AbortController | undefined} present while the tab Traffic is shown */
+  #traffic;
+  /** @type {Promise<void> | undefined} */
+  #tabShown;
   #recordTab = h("div");
   #details = h("div.story");
 
@@ -52,13 +65,15 @@ class ZoneView {
    * @param {Values} parameters
    * @param {AbortSignal} signal
    */
-  constructor(origin, { filter, tab }, signal) {
+  constructor(origin, { filter, tab, since }, signal) {
+    this.#signal = signal;
+    this.#period = since;
     this.#origin = origin;
     this.#records = new Records(origin, this.#reload);
     this.#list = new RecordList(origin, filter, this.#reload, (/** @type {() => unknown} */ action) =>
       this.#records.afterEditor(action),
     );
-    this.#tabs = new TabList("Parts of the zone", TABS, tab, () => this.#tabChanged());
+    this.#tabs = new TabList("Parts of the zone", TABS, FORMER_TABS[tab] ?? tab, () => this.#tabChanged());
     addEventListener("keydown", (event) => this.#pressed(event), { signal });
     this.#followChanges(signal);
   }
@@ -106,6 +121,9 @@ class ZoneView {
 
   #reload = () => this.load().catch((error) => put(this.#trouble, news([error.message])));
 
+  /** Like a reload, but also waits for the selected tab. */
+  #refresh = () => this.#reload().then(() => this.#tabShown);
+
   #committed = (/** @type {{ live: unknown }} */ answer) => this.#reload().then(() => this.#records.committed(answer));
 
   async load() {
@@ -119,8 +137,8 @@ class ZoneView {
     this.#records.show(content, isEditable);
     this.#list.show(content);
     update(this.#heading, zoneName(zone));
-    update(this.#actions, this.#buttons(zone, isEditable));
-    update(this.#bulk, isEditable && button("Change all shown", () => this.#records.changeAll(), "bare"));
+    update(this.#actions, isEditable && button("Add record", () => this.#add(), "main"));
+    update(this.#bulk, this.#bulkButtons(zone, isEditable));
     put(
       this.#facts,
       [
@@ -133,31 +151,42 @@ class ZoneView {
     );
     put(this.#trouble, trouble(zone) && news([trouble(zone)]));
     if (!zone.awaited) this.#records.findings.show(zone);
-    this.#showTab();
+    this.#tabShown = this.#showTab();
   }
 
   #tabChanged() {
     history.replaceState(null, "", `#/zone${query({ name: this.#origin, tab: this.#tabs.selected })}`);
+    this.#traffic?.abort();
+    this.#traffic = undefined;
     put(this.#details);
-    this.#showTab();
+    this.#tabShown = this.#showTab();
   }
 
   async #showTab() {
+    const tab = this.#tabs.selected;
+    if (tab === "traffic" && this.#traffic) return; // The report refreshes itself.
     const turn = ++this.#detailLoads;
-    this.#recordTab.hidden = this.#tabs.selected !== "records";
+    this.#recordTab.hidden = tab !== "records";
+    this.#actions.hidden = tab !== "records";
+    this.#details.dataset.tab = tab;
     if (!this.#zone) return;
     const content = await this.#detailsOf(this.#zone).catch((error) => h("p.problem", error.message));
-    if (turn === this.#detailLoads) update(this.#details, content);
+    if (turn !== this.#detailLoads || content === this.#details.firstChild) return;
+    if (tab === "settings") put(this.#details, content);
+    else update(this.#details, content);
   }
 
   /** @param {Zone} zone */
   async #detailsOf(zone) {
     const tab = this.#tabs.selected;
     if (tab === "records") return false;
-    if (tab === "more") return [!zone.awaited && (await secondaries(this.#origin)), settings(zone, this.#reload)];
+    if (tab === "settings") return this.#settings.load(zone, this.#refresh).then(() => this.#settings.element);
+    if (tab === "traffic") {
+      this.#traffic = new AbortController();
+      return trafficReport(this.#origin, AbortSignal.any([this.#signal, this.#traffic.signal]), this.#period);
+    }
     if (zone.awaited) return h("p.soft", "The zone has not been transferred yet.");
-    if (tab === "dnssec") return signing(zone, this.#reload);
-    if (tab === "protection") return protection(await get(`${zonePath(this.#origin)}/info`), this.#reload);
+    if (tab === "dnssec") return dnssec(zone, this.#refresh);
     const more = () => {
       this.#historyLength = Math.min(this.#historyLength + HISTORY_STEP, HISTORY_MAX);
       return this.#showTab();
@@ -169,34 +198,37 @@ class ZoneView {
    * @param {Zone} zone
    * @param {boolean} isEditable
    */
-  #buttons(zone, isEditable) {
+  #bulkButtons(zone, isEditable) {
     const importFile = () =>
       dialog("Import records", [textFields(), modeFields()], "Preview the changes", (/** @type {Values} */ values) =>
         importText(this.#origin, values, this.#committed),
       );
     return [
-      button("Settings", () => location.assign(`#/zone-settings${query({ name: this.#origin })}`)),
-      button("Traffic", () => location.assign(`#/traffic${query({ zone: this.#origin })}`)),
+      isEditable && button("Change all shown", () => this.#records.changeAll()),
       isEditable && button("Import", importFile),
       !zone.awaited && button("Export", () => download(this.#origin)),
-      isEditable && button("Add record", () => this.#add(), "main"),
     ];
   }
 
-  content() {
+  async content() {
+    await this.#tabShown;
+    const toggle = () => {
+      more.ariaExpanded = String(more.ariaExpanded !== "true");
+    };
+    const more = h("button.more-tools", { type: "button", "aria-expanded": "false", onclick: toggle }, "More");
+    const [filter, ...selects] = this.#list.tools;
     put(
       this.#recordTab,
-      h("div.tools", this.#list.tools, this.#bulk),
+      this.#records.timedChanges.element,
+      h("div.tools", filter, more, selects, this.#bulk),
       this.#list.coverage,
-      h("table.records", h("thead", this.#list.head), this.#records.body),
+      h("div.sheet", h("table.records", h("thead", this.#list.head), this.#records.body)),
       this.#list.pager,
     );
     return [
-      h("div.head.zone-head", this.#heading, this.#actions, this.#facts),
+      h("div.head.zone-head", this.#heading, this.#facts, this.#actions),
       this.#trouble,
-      this.#records.findings.element,
-      this.#records.timedChanges.element,
-      this.#tabs.element,
+      h("div.zone-bar", this.#records.findings.element, this.#tabs.element),
       put(this.#tabs.panel, this.#recordTab, this.#details),
       this.#records.bar,
     ];
