@@ -28,7 +28,10 @@ test("the nodes of a cluster of any size stand apart, inside the map and ordered
     const tab = await openWithStatus(t, "overview", await cluster(size, 0, 0));
     for (const width of [1280, 390]) {
       await tab.setViewportSize({ width, height: 900 });
-      await tab.locator(width < 600 ? ".map.compact" : ".map:not(.compact) [data-side]").first().waitFor();
+      await tab
+        .locator(width < 600 ? ".map.compact" : ".map:not(.compact) [data-side]")
+        .first()
+        .waitFor();
       const [area, ...boxes] = await tab
         .locator(".map-area, .map .node")
         .evaluateAll((all) => all.map((each) => each.getBoundingClientRect().toJSON()));
@@ -50,7 +53,9 @@ test("a trail appears only where queries flow, and an idle route only for a sele
   const events = reports.map((status) => `event: swarm\ndata: ${JSON.stringify({ status, others: [] })}\n\n`);
   const tab = await openWithStatus(t, "overview", reports[1], events.join(""));
   await see("40/s · 2 ms", tab);
-  assert.deepEqual(await tab.locator(".route").evaluateAll((all) => all.map(({ dataset }) => dataset.route)), ["n2 n1"]);
+  assert.deepEqual(await tab.locator(".route").evaluateAll((all) => all.map(({ dataset }) => dataset.route)), [
+    "n2 n1",
+  ]);
   await tab.getByRole("button", { name: /^n2 / }).click();
   await tab.locator("[data-route='n2 n3'].idle").waitFor({ state: "attached" });
   await look("map", tab);

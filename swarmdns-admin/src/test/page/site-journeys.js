@@ -30,7 +30,10 @@ test("an address is found on a phone screen in dark mode", async () => {
   await page.emulateMedia({ colorScheme: "dark" });
   await look("phone");
   await visit("zone?name=example.org");
-  assert.ok((await page.locator(".records tbody tr").first().boundingBox()).y < 380, "the records start in the upper half");
+  assert.ok(
+    (await page.locator(".records tbody tr").first().boundingBox()).y < 380,
+    "the records start in the upper half",
+  );
   await click("More");
   await page.getByRole("button", { name: "Export" }).waitFor();
   await click("Menu");

@@ -20,7 +20,10 @@ import { scope, sentence, when } from "./words.js";
  */
 function revokeAdministrator(name, again) {
   const content = [
-    h("p", `The certificate of ${name} stops working on all nodes, and the sessions that it has started end. API keys stay valid.`),
+    h(
+      "p",
+      `The certificate of ${name} stops working on all nodes, and the sessions that it has started end. API keys stay valid.`,
+    ),
     authorizationFields(`swarmctl admin revoke ${name}`),
   ];
   changeDialog({ title: `Revoke the certificate of ${name}`, content, verb: "Revoke", again }, ({ secret }) =>
@@ -44,21 +47,30 @@ export function administratorSection(administrators, again) {
     false,
     rows.length > 0
       ? table(["Name.name", "Access", "Created.wide", ".actions"], rows, "stacked")
-      : none("A certificate lets a person use swarmctl from another machine", "swarmctl admin create alice --level owner"),
+      : none(
+          "A certificate lets a person use swarmctl from another machine",
+          "swarmctl admin create alice --level owner",
+        ),
   );
 }
 
 /** @param {Redraw} again */
 export async function joinTokenSection(again) {
   if (!me.manage_cluster) {
-    const text = h("p.soft", "Your sign-in cannot list them. To see the tokens, run ", h("code", "swarmctl token list"), ".");
+    const text = h(
+      "p.soft",
+      "Your sign-in cannot list them. To see the tokens, run ",
+      h("code", "swarmctl token list"),
+      ".",
+    );
     return section("Join tokens", false, text);
   }
   /** @type {{ tokens: JoinToken[] }} */
   const { tokens } = await get("tokens");
   const revoke = (/** @type {string} */ id) =>
-    changeDialog({ title: `Revoke token ${id}`, content: h("p", "No node will be able to join with it."), verb: "Revoke", again }, () =>
-      send("DELETE", `tokens/${encodeURIComponent(id)}`),
+    changeDialog(
+      { title: `Revoke token ${id}`, content: h("p", "No node will be able to join with it."), verb: "Revoke", again },
+      () => send("DELETE", `tokens/${encodeURIComponent(id)}`),
     );
   const rows = tokens
     .filter(({ used_by_node }) => !used_by_node)

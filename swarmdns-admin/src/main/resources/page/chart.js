@@ -90,14 +90,21 @@ function timeTicks(from, to, max) {
 }
 
 function details({ from, to, counts, rates, isObserved }, changes, unit) {
-  const layer = ({ id, label }, i) => h("div.value", h(`i.swatch.${id}`), label, h("b", `${rate(rates[i] / unit.divisor)}/${unit.symbol}`));
+  const layer = ({ id, label }, i) =>
+    h("div.value", h(`i.swatch.${id}`), label, h("b", `${rate(rates[i] / unit.divisor)}/${unit.symbol}`));
   return [
     h("b", `${moment(from)} to ${to - from < DAY ? format(to, { timeStyle: "short" }) : moment(to)}`),
     h("div.soft", isObserved ? count(sum(counts), "query", "queries") : "Not observed"),
     isObserved && LAYERS.map(layer),
     changes
       .slice(0, 3)
-      .map((each) => h("div", `● Serial ${each.serial} of ${bare(each.origin)} by ${each.author}`, each.comment && `: ${each.comment}`)),
+      .map((each) =>
+        h(
+          "div",
+          `● Serial ${each.serial} of ${bare(each.origin)} by ${each.author}`,
+          each.comment && `: ${each.comment}`,
+        ),
+      ),
     changes.length > 3 && h("div.soft", `and ${count(changes.length - 3, "more change")}`),
   ];
 }
@@ -155,7 +162,10 @@ export class Plot {
     const columns = columnsOf(this.#traffic, (right - MARGIN.left) / COLUMN_PIXELS_MIN);
     const [from, to] = [columns[0].from, columns.at(-1).to];
     const peak = Math.max(...columns.map(({ rates }) => sum(rates))) || 1;
-    const unit = peak < PER_SECOND_PEAK_MIN ? { name: "minute", symbol: "min", divisor: 1 } : { name: "second", symbol: "s", divisor: 60 };
+    const unit =
+      peak < PER_SECOND_PEAK_MIN
+        ? { name: "minute", symbol: "min", divisor: 1 }
+        : { name: "second", symbol: "s", divisor: 60 };
     const ticks = rateTicks(peak / unit.divisor, Math.floor((bottom - MARGIN.top) / RATE_TICK_PIXELS_MIN));
     const x = (millis) => MARGIN.left + ((millis - from) / (to - from)) * (right - MARGIN.left);
     const y = (value) => bottom - (value / ticks.at(-1)) * (bottom - MARGIN.top);
@@ -177,7 +187,11 @@ export class Plot {
       svg("text", { x: 0, y: 11 }, `Queries per ${unit.name}`),
       ticks.map((value) => [
         svg("line.grid", { x1: MARGIN.left, x2: right, y1: y(value), y2: y(value) }),
-        svg("text.end", { x: MARGIN.left - 6, y: y(value) + 4 }, value.toLocaleString("en", { notation: "compact", maximumSignificantDigits: 3 })),
+        svg(
+          "text.end",
+          { x: MARGIN.left - 6, y: y(value) + 4 },
+          value.toLocaleString("en", { notation: "compact", maximumSignificantDigits: 3 }),
+        ),
       ]),
       LAYERS.map(area),
       timeTicks(from, to, (right - MARGIN.left) / TICK_PIXELS_MIN).map(([time, label]) => [
@@ -186,7 +200,11 @@ export class Plot {
       ]),
       changesOf(this.#traffic).map(({ time_millis }) => {
         const cx = Math.min(x(time_millis), right);
-        return svg("g.change", svg("line", { x1: cx, x2: cx, y1: MARGIN.top, y2: bottom }), svg("circle", { cx, cy: MARGIN.top, r: 3.5 }));
+        return svg(
+          "g.change",
+          svg("line", { x1: cx, x2: cx, y1: MARGIN.top, y2: bottom }),
+          svg("circle", { cx, cy: MARGIN.top, r: 3.5 }),
+        );
       }),
       this.#cursor,
     );
@@ -241,9 +259,12 @@ export function legend(traffic) {
   const totals = byLayer(traffic.responses);
   return h(
     "ul.legend",
-    LAYERS.map(({ id, label }, i) => totals[i] > 0 && h("li", h(`i.swatch.${id}`), `${label} `, h("b", number(totals[i])))),
+    LAYERS.map(
+      ({ id, label }, i) => totals[i] > 0 && h("li", h(`i.swatch.${id}`), `${label} `, h("b", number(totals[i]))),
+    ),
     changesOf(traffic).length > 0 && h("li", h("i.swatch.change"), "Change"),
   );
 }
 
-export const chart = (traffic) => h("div.chart.card", new Plot(HEIGHT).show(traffic), legend(traffic), asTable(traffic));
+export const chart = (traffic) =>
+  h("div.chart.card", new Plot(HEIGHT).show(traffic), legend(traffic), asTable(traffic));

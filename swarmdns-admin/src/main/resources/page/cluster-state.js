@@ -145,8 +145,12 @@ export const nodesOf = (status) =>
  * @param {number} group
  */
 export function leadersOf(status, group) {
-  const others = [...reports.values()].map(({ now }) => now).filter(({ asked_node }) => asked_node !== status.asked_node);
-  return [status, ...others].filter(({ led_groups }) => led_groups?.includes(group)).map(({ asked_node }) => asked_node);
+  const others = [...reports.values()]
+    .map(({ now }) => now)
+    .filter(({ asked_node }) => asked_node !== status.asked_node);
+  return [status, ...others]
+    .filter(({ led_groups }) => led_groups?.includes(group))
+    .map(({ asked_node }) => asked_node);
 }
 
 /** @param {Trail} trail */

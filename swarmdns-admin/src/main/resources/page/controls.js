@@ -22,7 +22,10 @@ export const section = (title, actions, ...content) =>
  * @param {...(false | [consequence: string, control: unknown])} actions
  */
 export function dangerSection(...actions) {
-  const rows = actions.flatMap((action) => (action && action[1] ? [h("div.title", h("p.soft", action[0]), action[1])] : []));
+  const rows = actions
+    .filter((action) => action !== false)
+    .filter(([, control]) => control)
+    .map(([consequence, control]) => h("div.title", h("p.soft", consequence), control));
   return rows.length > 0 && h("section.panel.setting.dangerous", h("h2", "Dangerous actions"), rows);
 }
 

@@ -81,7 +81,8 @@ function invite(again) {
 
 function presence(key) {
   if (key.name === me.name) return "You, in this browser";
-  if (key.purpose === "LINK") return key.invited_by ? `Invited by ${key.invited_by}, not accepted yet` : "Sign-in link, not used yet";
+  if (key.purpose === "LINK")
+    return key.invited_by ? `Invited by ${key.invited_by}, not accepted yet` : "Sign-in link, not used yet";
   return `Signed in ${when(key.created_millis)}${key.invited_by && `, invited by ${key.invited_by}`}`;
 }
 
@@ -123,14 +124,22 @@ function newGrant(again) {
 }
 
 export async function keys({ again }) {
-  const [api, { grants }, { admins }, tokens] = await Promise.all([isOwner() && get("api-keys"), get("grants"), get("admins"), isOwner() && joinTokenSection(again)]);
+  const [api, { grants }, { admins }, tokens] = await Promise.all([
+    isOwner() && get("api-keys"),
+    get("grants"),
+    get("admins"),
+    isOwner() && joinTokenSection(again),
+  ]);
   const revoke = (name, path, warnings = []) =>
     isOwner() &&
     button(
       "Revoke",
       () =>
-        dialog(`Revoke ${name}`, [h("p", "This takes effect immediately on all nodes."), news(warnings)], "Revoke", () =>
-          send("DELETE", path).then(again),
+        dialog(
+          `Revoke ${name}`,
+          [h("p", "This takes effect immediately on all nodes."), news(warnings)],
+          "Revoke",
+          () => send("DELETE", path).then(again),
         ),
       "bare.danger",
       `Revoke ${name}`,

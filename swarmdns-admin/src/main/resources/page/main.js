@@ -47,7 +47,8 @@ function followOldAddress() {
   const [path, search] = location.hash.slice(2).split("?");
   const { name, zone, since } = Object.fromEntries(new URLSearchParams(search));
   if (path === "zone-settings") history.replaceState(null, "", `#/zone${query({ name, tab: "settings" })}`);
-  if (path === "traffic" && zone) history.replaceState(null, "", `#/zone${query({ name: zone, tab: "traffic", since })}`);
+  if (path === "traffic" && zone)
+    history.replaceState(null, "", `#/zone${query({ name: zone, tab: "traffic", since })}`);
 }
 
 /** Renders the current view. A view receives its parameters, a signal that aborts on leaving, and a redraw function. */

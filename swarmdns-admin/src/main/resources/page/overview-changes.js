@@ -28,7 +28,8 @@ const HISTORY_ENTRIES = 20;
  * @param {string} origin
  * @param {string} [tab]
  */
-const zoneLink = (origin, tab) => h("a.zone-link", { href: `#/zone${query({ name: origin, tab })}` }, zoneName({ origin }));
+const zoneLink = (origin, tab) =>
+  h("a.zone-link", { href: `#/zone${query({ name: origin, tab })}` }, zoneName({ origin }));
 
 /**
  * @param {string} note
@@ -52,10 +53,13 @@ async function upcoming() {
     .sort((a, b) => Number(a.step.time_millis) - Number(b.step.time_millis));
   const rows = steps.slice(0, UPCOMING_MAX).map(({ origin, lines, rrsets: [{ owner, type }, ...others], step }) => {
     const subject = `${relative(owner, origin)} ${type}${others.length > 0 ? ` and ${others.length} more` : ""}`;
-    const text = step.event === "SWITCH" ? (describeRecords(origin, { lines }) ?? `switches ${subject}`) : `reverts ${subject}`;
+    const text =
+      step.event === "SWITCH" ? (describeRecords(origin, { lines }) ?? `switches ${subject}`) : `reverts ${subject}`;
     return row(`due ${when(step.time_millis)}`, zoneLink(origin), " ", text);
   });
-  return steps.length > rows.length ? [...rows, h("li.help", count(steps.length - rows.length, "later timed change"))] : rows;
+  return steps.length > rows.length
+    ? [...rows, h("li.help", count(steps.length - rows.length, "later timed change"))]
+    : rows;
 }
 
 /**
@@ -73,7 +77,8 @@ async function fromHistory(origin, isWanted) {
 /** @param {AuditEntry} entry */
 async function auditRow({ time_millis, author, request_id, zones: [zone, ...others], settings }) {
   const note = `${author}, ${when(time_millis)}`;
-  if (!zone) return row(note, settings[0], settings.length > 1 && h("span.soft", ` and ${number(settings.length - 1)} more`));
+  if (!zone)
+    return row(note, settings[0], settings.length > 1 && h("span.soft", ` and ${number(settings.length - 1)} more`));
   const name = zone.deleted ? zoneName(zone) : zoneLink(zone.origin, "history");
   const verb = zone.deleted ? "deleted" : zone.created ? "created" : "changed";
   if (others.length > 0) return row(note, name, ` and ${number(others.length)} more ${verb}`);

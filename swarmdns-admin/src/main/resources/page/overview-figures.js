@@ -16,7 +16,11 @@ const HOUR = 3_600_000;
 const BACKUP_REFRESH_MILLIS = 300_000;
 const UNKNOWN = "–";
 
-const COMPACT = new Intl.NumberFormat("en", { notation: "compact", compactDisplay: "long", maximumSignificantDigits: 3 });
+const COMPACT = new Intl.NumberFormat("en", {
+  notation: "compact",
+  compactDisplay: "long",
+  maximumSignificantDigits: 3,
+});
 
 /**
  * @param {string} title
@@ -50,7 +54,10 @@ function failureFigure({ intervals, until_millis, step_seconds }) {
   }
   if (queries === 0) return figure(UNKNOWN, "no queries in the last hour");
   const percent = (100 * failed) / queries;
-  const text = failed > 0 && percent < 0.01 ? "<0.01" : percent.toLocaleString("en", { maximumFractionDigits: percent < 1 ? 2 : 1 });
+  const text =
+    failed > 0 && percent < 0.01
+      ? "<0.01"
+      : percent.toLocaleString("en", { maximumFractionDigits: percent < 1 ? 2 : 1 });
   return figure(`${text} %`, `${count(failed, "query", "queries")} in the last hour`);
 }
 
@@ -74,7 +81,9 @@ async function restorableNote(problems) {
   if (failure) return [dot(isFailure(failure) ? "wrong" : "waits"), failure.title];
   try {
     const groups = coverageOf(await get("backup-history"), Date.now());
-    return groups.length > 0 ? `restorable since ${moment(restorableSince(groups))}` : [dot("wrong"), "no backup is reachable"];
+    return groups.length > 0
+      ? `restorable since ${moment(restorableSince(groups))}`
+      : [dot("wrong"), "no backup is reachable"];
   } catch (error) {
     return `The restorable period is unknown: ${/** @type {Error} */ (error).message}`;
   }
@@ -91,7 +100,12 @@ async function backupFigure(problems) {
   return [
     figure(newest > 0 ? sentence(when(newest)) : "None yet", await restorableNote(problems)),
     outcome
-      ? h("p.help.drill", { title: `${sentence(when(drill.time_millis))}: ${outcome.text}` }, dot(outcome.isPassed ? "" : "wrong"), `drill ${outcome.isPassed ? "passed" : "failed"}`)
+      ? h(
+          "p.help.drill",
+          { title: `${sentence(when(drill.time_millis))}: ${outcome.text}` },
+          dot(outcome.isPassed ? "" : "wrong"),
+          `drill ${outcome.isPassed ? "passed" : "failed"}`,
+        )
       : h("p.help.drill", dot("waits"), "no drill yet"),
   ];
 }

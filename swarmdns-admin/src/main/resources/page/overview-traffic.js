@@ -51,7 +51,13 @@ export async function ownTraffic() {
   const parts = zones.slice(0, ZONES_MAX).map(async (zone) => {
     const traffic = await loadTraffic(zone.origin, "1d");
     const link = h("a.zone-link", { href: `#/zone${query({ name: zone.origin, tab: "traffic" })}` }, zoneName(zone));
-    return [h("div.caption", h("p", link, " ", caption(traffic)), legend(traffic)), new Plot(PLOT_PIXELS).show(traffic)];
+    return [
+      h("div.caption", h("p", link, " ", caption(traffic)), legend(traffic)),
+      new Plot(PLOT_PIXELS).show(traffic),
+    ];
   });
-  return [await Promise.all(parts), zones.length > ZONES_MAX && h("p.help", "For another zone, open it and click Traffic.")];
+  return [
+    await Promise.all(parts),
+    zones.length > ZONES_MAX && h("p.help", "For another zone, open it and click Traffic."),
+  ];
 }

@@ -122,7 +122,12 @@ class Problems {
     );
     const shown = items.slice(0, PROBLEMS_LISTED_MAX);
     const row = (/** @type {Item} */ { shape, subject, text, remedy, href }) =>
-      h("li", dot(shape), h("div", h("b", subject), h("p.soft", text, remedy && ` ${remedy}`)), h("a.button", { href }, "Show"));
+      h(
+        "li",
+        dot(shape),
+        h("div", h("b", subject), h("p.soft", text, remedy && ` ${remedy}`)),
+        h("a.button", { href }, "Show"),
+      );
     const status = !obstacle.isUnknown && this.#status;
     update(this.title, this.#verdict(items));
     update(this.summary, status && `${serviceText(status, obstacle)} ${toleranceText(status)}`);

@@ -27,7 +27,8 @@ export function pendingOf(zones) {
 }
 
 /** @param {string} origin */
-const zoneLink = (origin) => h("a.link", { href: `#/zone${query({ name: origin, tab: "dnssec" })}` }, zoneName({ origin }));
+const zoneLink = (origin) =>
+  h("a.link", { href: `#/zone${query({ name: origin, tab: "dnssec" })}` }, zoneName({ origin }));
 
 /**
  * @param {PendingEntry[]} entries

@@ -47,12 +47,19 @@ export function dsPlace({ parent, ds_maintained }) {
 
 /** @param {"done" | "current" | "later"} state */
 const step = (state, date, title, ...content) =>
-  h(`li.${state}`, { "aria-current": state === "current" && "step" }, h("span.date", date), h("div", h("h3", title), content));
+  h(
+    `li.${state}`,
+    { "aria-current": state === "current" && "step" },
+    h("span.date", date),
+    h("div", h("h3", title), content),
+  );
 
 /** Returns an owner's button that makes a change after a confirmation. */
 export function signingButton({ zone, verb, kind, again }, consequence, change) {
   const title = `${verb}: ${bare(zone.origin)}`;
-  return isOwner() && button(verb, () => changeDialog({ title, content: h("p", consequence), verb, again }, change), kind);
+  return (
+    isOwner() && button(verb, () => changeDialog({ title, content: h("p", consequence), verb, again }, change), kind)
+  );
 }
 
 export const signButton = (zone, kind, again) =>
@@ -65,13 +72,21 @@ export const signButton = (zone, kind, again) =>
 export const unsignedSteps = (zone, again) =>
   h(
     "ol.steps",
-    step("current", "Now", "The zone is not signed", h("p.soft", "The cluster creates the keys, and renews the signatures."), signButton(zone, "main", again)),
+    step(
+      "current",
+      "Now",
+      "The zone is not signed",
+      h("p.soft", "The cluster creates the keys, and renews the signatures."),
+      signButton(zone, "main", again),
+    ),
     step("later", "Then", "Unsigned answers expire from the caches of resolvers"),
     step("later", "Then", "The parent zone gets the DS record, and resolvers validate the zone"),
   );
 
 function creations(keys) {
-  const oldestFirst = keys.filter(({ created_millis }) => created_millis > 0).toSorted((a, b) => a.created_millis - b.created_millis);
+  const oldestFirst = keys
+    .filter(({ created_millis }) => created_millis > 0)
+    .toSorted((a, b) => a.created_millis - b.created_millis);
   return [...Map.groupBy(oldestFirst, (key) => moment(key.created_millis))].map(([date, created]) => {
     const tags = created.map(({ tag }) => tag).join(" and ");
     return step("done", date, created.length === 1 ? `Key ${tags} was created` : `Keys ${tags} were created`);
@@ -108,14 +123,21 @@ export function signingSteps(zone, status, again) {
     status.delegation.length > 0 && [h("p.soft", `DS records ${recipient}:`), status.delegation.map(dsFields)],
     waitsForParent && confirmButton(zone, status, again),
   );
-  if (status.ending) return h("ol.steps", creations(status.keys), current, step("later", "Finally", "The zone is unsigned"));
+  if (status.ending)
+    return h("ol.steps", creations(status.keys), current, step("later", "Finally", "The zone is unsigned"));
   return h(
     "ol.steps",
     creations(status.keys),
     current,
     coming.length > 0 &&
       (isManual
-        ? step("later", "Then", `Add the DS record ${dsPlace(status)}`, h("p.hint", "Do not add it yet."), coming.map(({ ds }) => dsFields(ds)))
+        ? step(
+            "later",
+            "Then",
+            `Add the DS record ${dsPlace(status)}`,
+            h("p.hint", "Do not add it yet."),
+            coming.map(({ ds }) => dsFields(ds)),
+          )
         : step("later", "Then", `The cluster adds the DS record ${dsPlace(status)}`)),
     coming.length + wanted.length > 0 && step("later", "Finally", "Resolvers validate the zone with the new key"),
   );

@@ -196,7 +196,9 @@ class SteeringView {
         h("h2", "Steering policies"),
         mayEdit() && button("New policy", () => editPolicy(undefined, this.reload)),
       ),
-      rows.length > 0 ? table(["Name.name", "Rules, in order", ".actions"], rows, "stacked") : none("A policy chooses pools by the location of the client", "continent=EU europe,america"),
+      rows.length > 0
+        ? table(["Name.name", "Rules, in order", ".actions"], rows, "stacked")
+        : none("A policy chooses pools by the location of the client", "continent=EU europe,america"),
     );
   }
 

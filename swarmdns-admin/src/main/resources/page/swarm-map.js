@@ -211,7 +211,10 @@ export class ClusterMap {
         ? h("li", "A single node has no peers to gossip with, or to relay queries to.")
         : [
             entry("gossip", "Gossip"),
-            entry("trail", shown.length > 0 ? "Relayed queries, wider with more pheromone" : "No queries are being relayed"),
+            entry(
+              "trail",
+              shown.length > 0 ? "Relayed queries, wider with more pheromone" : "No queries are being relayed",
+            ),
             (amount("broken") > 0 || this.#nodes.some(({ isSilent }) => isSilent)) && entry("broken", "No contact"),
             h("li", "Select a node to see its routes"),
           ],

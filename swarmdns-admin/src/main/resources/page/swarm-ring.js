@@ -47,7 +47,7 @@ export function placesOf(nodes, width) {
   const [isWide, isLarge] = [width >= WIDE_PIXELS_MIN, nodes.length > DETAILED_NODES_MAX];
   const angles = anglesOf(nodes);
   const narrowMargin = isLarge ? 24 : 48;
-  const radius = isWide ? Math.min(width / 2 - (isLarge ? 110 : 185), isLarge ? 300 : 230) : width / 2 - narrowMargin;
+  const radius = isWide ? Math.min(width / 2 - (isLarge ? 110 : 160), isLarge ? 300 : 230) : width / 2 - narrowMargin;
   // With an odd number of nodes, none stands at the bottom of the ring, and all labels fit beside their nodes.
   const areAllBeside = isWide && !isLarge && nodes.length % 2 === 1;
   const margin = areAllBeside ? 46 : isLarge ? 54 : 72;

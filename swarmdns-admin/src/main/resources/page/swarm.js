@@ -119,7 +119,8 @@ function groupTable(groups, status) {
     status.nodes.filter(({ vote }) => votes.includes(vote)).map(({ metadata }) => metadata.name);
   const leaderless = [dot("wrong"), "None"];
   const rows = groups.map(({ group, zones, nodes }) => {
-    if (group === 0) return [0, number(zones), names(["LEADER"])[0] ?? leaderless, names(["LEADER", "VOTER"]).join(", "), "All nodes"];
+    if (group === 0)
+      return [0, number(zones), names(["LEADER"])[0] ?? leaderless, names(["LEADER", "VOTER"]).join(", "), "All nodes"];
     const voters = nodes.filter(({ votes }) => votes).map(({ node }) => node);
     const leader = leadersOf(status, group).join(", ");
     return [

@@ -24,9 +24,11 @@ export function startOf({ since_millis, until_millis, step_seconds, intervals: [
  * @returns {Promise<Traffic>}
  */
 export async function loadTraffic(zone, since) {
-  const load = (/** @type {string} */ period) => get(`${zone ? `${zonePath(zone)}/` : ""}stats${query({ since: period })}`);
+  const load = (/** @type {string} */ period) =>
+    get(`${zone ? `${zonePath(zone)}/` : ""}stats${query({ since: period })}`);
   const traffic = await load(since);
   const observedMillis = traffic.until_millis - startOf(traffic);
-  const isCoarse = 1000 * traffic.step_seconds > MINUTE && 2 * observedMillis < traffic.until_millis - traffic.since_millis;
+  const isCoarse =
+    1000 * traffic.step_seconds > MINUTE && 2 * observedMillis < traffic.until_millis - traffic.since_millis;
   return isCoarse ? load(`${Math.ceil(observedMillis / MINUTE) + 1}m`) : traffic;
 }

@@ -13,7 +13,8 @@ const PERIODS = { "1h": "Hour", "1d": "Day", "7d": "Week", "30d": "Month", "396d
 const ROWS_MAX = 8;
 const REFRESH_MILLIS = 10_000;
 
-const placeOf = (zone, since) => (zone ? `#/zone${query({ name: zone, tab: "traffic", since })}` : `#/traffic${query({ since })}`);
+const placeOf = (zone, since) =>
+  zone ? `#/zone${query({ name: zone, tab: "traffic", since })}` : `#/traffic${query({ since })}`;
 
 /** Anybody can choose a queried name, so it is shown in its escaped ASCII form, and never as a link. */
 const queriedName = ({ name }) => h("code", { title: name }, bare(name));
@@ -53,8 +54,7 @@ function topList(expanded, title, column, entries, label = ({ name }) => name) {
 function report(traffic, since, expanded) {
   const { missing_nodes, since_millis, warnings } = traffic.coverage;
   const list = (...parts) => topList(expanded, ...parts);
-  const zoneLink = ({ name }) =>
-    h("a", { href: placeOf(name, since) }, zoneName({ origin: name }));
+  const zoneLink = ({ name }) => h("a", { href: placeOf(name, since) }, zoneName({ origin: name }));
   const responses = Object.entries(traffic.responses)
     .map(([name, queries]) => ({ name: name.toUpperCase(), queries }))
     .filter(({ queries }) => queries > 0)
@@ -120,7 +120,11 @@ export async function trafficReport(zone, signal, since = "1d") {
     );
   };
   return [
-    h("div.periods", h("div.chips", { role: "group", "aria-label": "Period" }, Object.entries(PERIODS).map(chip)), live.toggle),
+    h(
+      "div.periods",
+      h("div.chips", { role: "group", "aria-label": "Period" }, Object.entries(PERIODS).map(chip)),
+      live.toggle,
+    ),
     live.element,
     problem,
     content,

@@ -79,6 +79,9 @@ export async function views({ again }) {
           h("p.soft", "A client is in the first view that matches. All other clients are in the default view."),
           table(["View.name", "Clients", "Zones", ".actions"], rows, "stacked"),
         ]
-      : [h("p", "All clients see the same zones."), none("A view gives some clients their own answers", "office: 192.168.0.0/16")],
+      : [
+          h("p", "All clients see the same zones."),
+          none("A view gives some clients their own answers", "office: 192.168.0.0/16"),
+        ],
   ];
 }

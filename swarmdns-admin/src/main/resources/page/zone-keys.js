@@ -57,13 +57,23 @@ function roll(zone, status, again) {
  */
 export async function dnssec(zone, again) {
   if (zone.overlay) {
-    const base = h("a", { href: `#/zone${query({ name: splitZone(zone.origin).origin, tab: "dnssec" })}` }, "base zone");
+    const base = h(
+      "a",
+      { href: `#/zone${query({ name: splitZone(zone.origin).origin, tab: "dnssec" })}` },
+      "base zone",
+    );
     return h("p", "An overlay uses the keys of its ", base, ".");
   }
   /** @type {Signing | undefined} */
   const status = await get(`${zonePath(zone.origin)}/signing`).catch(ignoreMissing);
-  if (!status) return zone.is_signed ? h("p", "Signed externally.") : section("Steps", false, unsignedSteps(zone, again));
-  const rows = status.keys.map((key) => [`Key ${key.tag}`, roles(key).join("; "), key.algorithm, when(key.created_millis)]);
+  if (!status)
+    return zone.is_signed ? h("p", "Signed externally.") : section("Steps", false, unsignedSteps(zone, again));
+  const rows = status.keys.map((key) => [
+    `Key ${key.tag}`,
+    roles(key).join("; "),
+    key.algorithm,
+    when(key.created_millis),
+  ]);
   const disabling = "The zone stays signed until its DS records are removed from the parent zone.";
   const disable = () => send("PUT", zonePath(zone.origin), { dnssec: false });
   return [
@@ -75,6 +85,10 @@ export async function dnssec(zone, again) {
       table(["Key.name", "State", "Algorithm.wide", "Created.wide"], rows, "stacked"),
       status.manual && h("p.soft", "The keys are managed manually, so the cluster starts no rollovers."),
     ),
-    !status.ending && dangerSection([disabling, signingButton({ zone, verb: "Disable DNSSEC", kind: "danger", again }, disabling, disable)]),
+    !status.ending &&
+      dangerSection([
+        disabling,
+        signingButton({ zone, verb: "Disable DNSSEC", kind: "danger", again }, disabling, disable),
+      ]),
   ];
 }

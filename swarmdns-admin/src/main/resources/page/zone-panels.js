@@ -80,15 +80,18 @@ export function dangerousActions(zone, reload) {
       },
     );
   };
-  return mayEdit() && dangerSection(
-    zone.primaries.length > 0 &&
-      !zone.awaited &&
-      action(
-        "Make primary",
-        "Making this zone primary stops the transfers from its primary servers and allows editing.",
-        () => send("PUT", path, { kind: "Native" }).then(reload),
-      ),
-    !zone.follows_node && [deletion, button("Delete zone", remove, "danger")],
+  return (
+    mayEdit() &&
+    dangerSection(
+      zone.primaries.length > 0 &&
+        !zone.awaited &&
+        action(
+          "Make primary",
+          "Making this zone primary stops the transfers from its primary servers and allows editing.",
+          () => send("PUT", path, { kind: "Native" }).then(reload),
+        ),
+      !zone.follows_node && [deletion, button("Delete zone", remove, "danger")],
+    )
   );
 }
 

@@ -1,7 +1,16 @@
 // The secondary servers that receive NOTIFY for one zone. A server has one setting for all of its zones.
 
 import { get, isOwner, send } from "./api.js";
-import { changeDialog, checkbox, confirmAccess, ignoreMissing, none, removeButton, section, warningsOf } from "./controls.js";
+import {
+  changeDialog,
+  checkbox,
+  confirmAccess,
+  ignoreMissing,
+  none,
+  removeButton,
+  section,
+  warningsOf,
+} from "./controls.js";
 import { button, field, h, news, table } from "./dom.js";
 import { bare, count, items, scope } from "./words.js";
 import { tsigKeyField } from "./zone-grants.js";
@@ -120,6 +129,8 @@ export async function secondaryServers(zone, again) {
   return section(
     "Secondary servers",
     isOwner() && button("Add server", add),
-    rows.length > 0 ? table(["Server", "Scope.soft", ".actions"], rows, "stacked") : none("A secondary server receives NOTIFY after each change", "192.0.2.53"),
+    rows.length > 0
+      ? table(["Server", "Scope.soft", ".actions"], rows, "stacked")
+      : none("A secondary server receives NOTIFY after each change", "192.0.2.53"),
   );
 }

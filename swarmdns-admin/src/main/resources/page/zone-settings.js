@@ -49,7 +49,9 @@ export class ZoneSettings {
       seesAll() && button("Audit log", () => location.assign(`#/audit${query({ zone: zone.origin })}`), "bare"),
       isOwner() && button("New TSIG key", () => newTsigKey(again), "bare"),
     ];
-    const note = isOwner() ? "Settings take effect without Commit." : "Only owners can change grants and secondary servers.";
+    const note = isOwner()
+      ? "Settings take effect without Commit."
+      : "Only owners can change grants and secondary servers.";
     update(
       this.#sections,
       news(zone.warnings.map(({ text }) => zoneSentence(text, zone.origin)).filter((text) => text !== trouble(shown))),
