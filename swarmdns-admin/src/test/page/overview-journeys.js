@@ -99,7 +99,9 @@ test("the overview of a large cluster names the checks that it omits", async (t)
 test("a problem links to its zone, and marks the zone's view", async (t) => {
   const problem = { code: "ZONE", severity: "WARNING", title: "", remedy: "", manual: "", nodes: [], since_millis: 1 };
   const zone = "shop.example..office";
-  const tab = await openWithStatus(t, "swarm", { problems: [{ ...problem, zone, message: "the zone has expired" }] });
+  const tab = await openWithStatus(t, "swarm", {
+    problems: [{ ...problem, zone, subject: `zone ${zone}`, message: "the zone has expired" }],
+  });
   await tab.getByRole("link", { name: "Open shop.example view office" }).click();
   await tab.waitForURL(`${NODE}/#/zone?name=${zone}`);
 });

@@ -34,7 +34,7 @@ export function dangerSection(...actions) {
  * @param {string} purpose
  * @param {string} example
  */
-export const none = (purpose, example) => h("p.soft.none", `None. ${purpose}, for example: `, h("code", example));
+export const none = (purpose, example) => h("p.soft.none", `None. ${purpose}. Example: `, h("code", example));
 
 /**
  * @param {string} label

@@ -3,7 +3,7 @@
 import { get, query, seesAll, zonePath } from "./api.js";
 import { describeChange, describeRecords } from "./change-text.js";
 import { h, zoneName } from "./dom.js";
-import { count, number, relative, when } from "./words.js";
+import { count, localTimes, number, relative, when } from "./words.js";
 import { ownZones } from "./zone-troubles.js";
 
 /** @import { ChangeMark, Zone } from "./api-types.js" */
@@ -71,7 +71,10 @@ async function fromHistory(origin, isWanted) {
   const path = `${zonePath(origin)}/history${query({ page_size: HISTORY_ENTRIES })}`;
   const history = await get(path).catch(() => ({ entries: [] }));
   const entry = history.entries.find(isWanted);
-  return entry ? describeChange(origin, entry) : "changed";
+  if (!entry) return "changed";
+  const text = await describeChange(origin, entry);
+  // Scheduling changes no records, but the cluster describes it in the comment.
+  return typeof text === "string" && entry.comment.startsWith("timed change ") ? localTimes(entry.comment) : text;
 }
 
 /** @param {AuditEntry} entry */

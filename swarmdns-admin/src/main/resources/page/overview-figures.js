@@ -41,7 +41,7 @@ function totalText(traffic) {
   const total = Number(traffic.queries);
   const isWholeDay = startOf(traffic) === Number(traffic.since_millis);
   const start = new Date(startOf(traffic)).toLocaleTimeString("en-GB", { timeStyle: "short" });
-  return `${total < 1e6 ? number(total) : COMPACT.format(total)} ${isWholeDay ? "in 24 hours" : `since ${start}`}`;
+  return `${total < 1e6 ? count(total, "query", "queries") : `${COMPACT.format(total)} queries`} ${isWholeDay ? "in 24 hours" : `since ${start}`}`;
 }
 
 /** @param {Traffic} traffic */
@@ -58,7 +58,7 @@ function failureFigure({ intervals, until_millis, step_seconds }) {
     failed > 0 && percent < 0.01
       ? "<0.01"
       : percent.toLocaleString("en", { maximumFractionDigits: percent < 1 ? 2 : 1 });
-  return figure(`${text} %`, `${count(failed, "query", "queries")} in the last hour`);
+  return figure(`${text} %`, `${number(failed)} of ${number(queries)} in the last hour`);
 }
 
 /** @param {ClusterNode[]} nodes */
@@ -75,10 +75,7 @@ function nodeFigure(nodes) {
   );
 }
 
-/** @param {Problem[]} problems the problems of backups */
-async function restorableNote(problems) {
-  const failure = problems.find(isFailure) ?? problems.find(({ code }) => code === "journal");
-  if (failure) return [dot(isFailure(failure) ? "wrong" : "waits"), failure.title];
+async function restorableNote() {
   try {
     const groups = coverageOf(await get("backup-history"), Date.now());
     return groups.length > 0
@@ -95,10 +92,12 @@ async function backupFigure(problems) {
   const { recipients, groups, drill } = await get("backups");
   if (recipients.length === 0) return figure("Not set up", dot("waits"), "nothing can be restored");
   const times = groups.flatMap(({ saved, journal }) => [saved, journal].map((each) => Number(each?.time_millis ?? 0)));
+  const failure = problems.find(isFailure) ?? problems.find(({ code }) => code === "journal");
   const newest = Math.max(0, ...times);
   const outcome = drill && drillOutcome(drill);
   return [
-    figure(newest > 0 ? sentence(when(newest)) : "None yet", await restorableNote(problems)),
+    figure(newest > 0 ? sentence(when(newest)) : "None yet", await restorableNote()),
+    failure && h("p.help", dot(isFailure(failure) ? "wrong" : "waits"), failure.title),
     outcome
       ? h(
           "p.help.drill",

@@ -41,7 +41,7 @@ export class ClusterTraffic {
     this.#traffic = traffic;
     this.mark(this.#changes);
     loaded(traffic);
-    return [caption(traffic), legend({ ...traffic, changes: this.#changes })];
+    return [h("span", caption(traffic), h("span.help", "; dots mark changes")), legend(traffic)];
   }
 }
 

@@ -18,16 +18,19 @@ const WIDTH_STEPS = 4;
 
 /** The two directions between two nodes bend apart by this distance. */
 const BEND_PIXELS = 30;
+const CENTRE_PULL = 0.6;
 
 /**
  * @param {Place} start
  * @param {Place} end
  * @param {number} bendPixels
+ * @param {{ x: number, y: number }} [centre] attracts the curve, which then avoids the nodes between its ends
  */
-function curve(start, end, bendPixels) {
+function curve(start, end, bendPixels, centre) {
   const [dx, dy] = [end.x - start.x, end.y - start.y];
   const bend = bendPixels / (Math.hypot(dx, dy) || 1);
-  const [x, y] = [start.x + dx / 2 + dy * bend, start.y + dy / 2 - dx * bend];
+  let [x, y] = [start.x + dx / 2 + dy * bend, start.y + dy / 2 - dx * bend];
+  if (centre) [x, y] = [x + CENTRE_PULL * (centre.x - x), y + CENTRE_PULL * (centre.y - y)];
   return {
     d: `M${start.x} ${start.y}Q${x} ${y} ${end.x} ${end.y}`,
     middle: { x: (start.x + 2 * x + end.x) / 4, y: (start.y + 2 * y + end.y) / 4 },
@@ -132,6 +135,7 @@ export class ClusterMap {
     this.#area.replaceChildren(this.#lines, ...this.#buttons.values());
     this.#area.style.height = `${heightOf(names.length)}px`;
     this.element.classList.toggle("large", names.length > DETAILED_NODES_MAX);
+    this.element.classList.toggle("single", names.length === 1);
   }
 
   /** @param {string} name */
@@ -188,16 +192,22 @@ export class ClusterMap {
   #drawTrails(routes, places) {
     const placeOf = new Map(this.#nodes.map(({ name }, i) => [name, places[i]]));
     const pairs = new Set(routes.map(({ from, to }) => `${from} ${to}`));
+    const isLarge = places.length > DETAILED_NODES_MAX;
+    const centre = isLarge ? { x: this.#area.clientWidth / 2, y: this.#area.clientHeight / 2 } : undefined;
     const curves = routes.map(({ from, to }) => {
       const [start, end] = /** @type {Place[]} */ ([placeOf.get(from), placeOf.get(to)]);
-      return curve(start, end, pairs.has(`${to} ${from}`) ? BEND_PIXELS : 0);
+      return curve(start, end, pairs.has(`${to} ${from}`) ? BEND_PIXELS : 0, centre);
     });
     const isSparse = routes.length <= LABELLED_ROUTES_MAX;
     update(
       this.#trails,
-      routes.map((route, i) => trail(route, curves[i].d, isSparse ? 15 : 8)),
+      routes.map((route, i) => trail(route, curves[i].d, isSparse && !isLarge ? 15 : 9)),
     );
-    update(this.#labels, isSparse && routes.map((route, i) => trailLabel(route, curves[i].middle)));
+    const hasRoom = !isLarge && this.#area.clientWidth >= WIDE_PIXELS_MIN;
+    update(
+      this.#labels,
+      isSparse && (hasRoom || this.#selected !== "") && routes.map((route, i) => trailLabel(route, curves[i].middle)),
+    );
   }
 
   /** @param {Route[]} shown */

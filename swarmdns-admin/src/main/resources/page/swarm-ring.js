@@ -55,7 +55,7 @@ export function placesOf(nodes, width) {
   return angles.map((angle) => {
     const [sin, cos] = [Math.sin(angle), Math.cos(angle)];
     const y = nodes.length === 2 ? height / 2 : margin + ((1 - cos) / (1 - lowest)) * (height - 2 * margin);
-    const isBeside = isWide && (Math.abs(sin) > (isLarge ? 0.5 : 0.1) || areAllBeside);
+    const isBeside = isWide && (Math.abs(sin) > (isLarge ? 0.68 : 0.1) || areAllBeside);
     const side = isBeside ? (sin < 0 ? "left" : "right") : cos > 0.1 ? "above" : "below";
     return { x: Math.round(width / 2 + radius * sin), y: Math.round(y), side };
   });
