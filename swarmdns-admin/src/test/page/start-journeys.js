@@ -57,7 +57,7 @@ test("a link signs the user in, and the first view loads less than 200 kB", asyn
   });
   await api("POST", "zones", { name: "branch.example.", kind: "Slave", masters: ["127.0.0.1:1"] });
   await page.goto(LINK);
-  await see("Gossip and pheromone routing");
+  for (const text of ["more created", "in the last hour", "nothing can be restored"]) await see(text);
   const [millis, bytes] = await page.evaluate(() => [
     performance.now(),
     performance.getEntries().reduce((sum, each) => sum + (each.transferSize ?? 0), 0),

@@ -197,8 +197,9 @@ export async function overview({ signal }) {
     ? h(
         "div.overview",
         figures.element,
-        h("div.lists-column", problemCard, changeCard),
-        h("div.map-column", card("Gossip and pheromone routing", "swarm", map.element)),
+        h("div.problem-cell", problemCard),
+        h("div.change-cell", changeCard),
+        h("div.map-cell", card("Gossip and pheromone routing", "swarm", map.element)),
         card("Traffic", "traffic", traffic.plot.element, caption),
       )
     : h("div.overview.limited", h("div", problemCard), h("div", changeCard), card("Traffic", false, caption));

@@ -70,7 +70,10 @@ function trailLabel({ state, rate, delayMillis }, { x, y }) {
 
 /** @param {ClusterNode} node */
 function nodeContent({ name, shape, state, region, role, rate }) {
-  const load = rate === undefined ? "Healthy" : [number(rate), h("span.long", " queries"), "/s"];
+  const load =
+    rate === undefined
+      ? "Healthy"
+      : [number(rate), h("span.long", Math.round(rate) === 1 ? " query" : " queries"), "/s"];
   return [
     h("b.node-name", name),
     " ",

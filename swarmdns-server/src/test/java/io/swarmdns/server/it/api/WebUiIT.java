@@ -39,7 +39,9 @@ final class WebUiIT {
       var api = ApiClient.of(cluster, first, "deploy", "--level", "owner");
       var alice = home.resolve("alice").toString();
       first.ctl("backup", "keygen", alice).mustSucceed();
-      first.ctl("admin", "create", "lee", "--out", home.resolve("lee.pem").toString()).mustSucceed();
+      first
+          .ctl("admin", "create", "lee", "--out", home.resolve("lee.pem").toString())
+          .mustSucceed();
       var manager = ApiClient.of(cluster, first, "setup", "--level", "owner", "--manage-cluster");
       var link = first.ctl("web").mustSucceed().strip();
       api.run(Path.of("."), "sh", "-c", "npm ls --silent || npm ci --no-audit --no-fund");
