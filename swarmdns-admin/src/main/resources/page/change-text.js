@@ -1,16 +1,25 @@
 // Describes a change of a zone in one line, such as "www A 192.0.2.80 → 192.0.2.99".
-// @ts-nocheck
 
 import { get, zonePath } from "./api.js";
 import { h } from "./dom.js";
 import { count, relative, unicodeName } from "./words.js";
+
+/**
+ * @typedef {{ lines: string[] }} Plan
+ * @typedef {{ serial: number, serial_before: number, time_millis: string, request_id: string, comment: string,
+ *   created: boolean, deleted: boolean, whole_zone: boolean, rrsets_changed: number,
+ *   rrsets_authored?: number }} HistoryEntry
+ */
 
 /** A history entry that changes at most this many RRsets is described in detail; a larger one shows only a count. */
 const DETAILED_RRSETS_MAX = 8;
 
 const DATA_CHARACTERS_MAX = 60;
 
-/** Returns the diff lines of a plan. Omits the SOA record if only its serial has changed. */
+/**
+ * Returns the diff lines of a plan. Omits the SOA record if only its serial has changed.
+ * @param {Plan} plan
+ */
 export function linesOf(plan) {
   const lines = plan.lines.map((line) => line.replace(/ +(\d+) +IN (\S+) +/, " $1 $2 "));
   const soa = lines.filter((line) => /^\S+ \d+ SOA /.test(line));
@@ -18,12 +27,19 @@ export function linesOf(plan) {
   return soa.length === 2 && rest.size === 1 ? lines.filter((line) => !soa.includes(line)) : lines;
 }
 
+/** @type {Map<string, Promise<Plan[]>>} */
 const differences = new Map();
 
+/**
+ * @param {string} origin
+ * @param {HistoryEntry} entry
+ * @returns {Promise<Plan>}
+ */
 export function differenceOf(origin, { serial, request_id }) {
   const id = `${origin} ${serial} ${request_id}`;
-  if (!differences.has(id)) differences.set(id, get(`${zonePath(origin)}/diff?to_serial=${serial}`));
-  return differences.get(id).then(
+  const plans = differences.get(id) ?? get(`${zonePath(origin)}/diff?to_serial=${serial}`);
+  differences.set(id, plans);
+  return plans.then(
     ([plan]) => plan,
     (error) => {
       differences.delete(id);
@@ -32,14 +48,21 @@ export function differenceOf(origin, { serial, request_id }) {
   );
 }
 
-/** A change of privacy keeps the serial, so a diff of that serial would refer to an earlier change. */
+/**
+ * A change of privacy keeps the serial, so a diff of that serial would refer to an earlier change.
+ * @param {HistoryEntry} entry
+ */
 export const keepsSerial = (entry) => entry.serial === entry.serial_before;
 
-/** Returns nothing if the lines of the plan contain no records. */
+/**
+ * Returns nothing if the lines of the plan contain no records.
+ * @param {string} origin
+ * @param {Plan} plan
+ */
 export function describeRecords(origin, plan) {
   const records = linesOf(plan)
     .map((line) => line.match(/^([-+]) ?([^;]\S*) \d+ (\S+) (.*)/))
-    .filter(Boolean);
+    .filter((match) => match !== null);
   const sets = [...new Set(records.map(([, , owner, type]) => `${unicodeName(relative(owner, origin))} ${type}`))];
   if (sets.length === 0) return undefined;
   const [gone, added] = ["-", "+"].map((sign) =>
@@ -54,14 +77,17 @@ export function describeRecords(origin, plan) {
   return [h("code", sets.join(", ")), ` ${verb}`, isShort && [": ", h("code", gone || added)]];
 }
 
-/** @param entry an entry of the zone's history */
+/**
+ * @param {string} origin
+ * @param {HistoryEntry} entry
+ */
 export async function describeChange(origin, entry) {
   if (entry.deleted) return "deleted";
   if (entry.whole_zone) return entry.created ? "created" : "whole zone replaced";
   if (keepsSerial(entry)) return "changed without a new serial";
   // An older node reports only the total, which includes the SOA record.
   const authored = entry.rrsets_authored ?? entry.rrsets_changed - 1;
-  const plan = authored <= DETAILED_RRSETS_MAX && (await differenceOf(origin, entry).catch(() => false));
+  const plan = authored <= DETAILED_RRSETS_MAX && (await differenceOf(origin, entry).catch(() => undefined));
   if (!plan) return `${count(authored, "RRset")} changed`;
   const records = describeRecords(origin, plan);
   if (records) return records;

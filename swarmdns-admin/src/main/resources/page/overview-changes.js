@@ -7,13 +7,13 @@ import { count, localTimes, number, relative, when } from "./words.js";
 import { ownZones } from "./zone-troubles.js";
 
 /** @import { ChangeMark, Zone } from "./api-types.js" */
+/** @import { HistoryEntry } from "./change-text.js" */
 
 /**
  * @typedef {{ origin: string, lines: string[], rrsets: { owner: string, type: string }[],
  *   timetable: { event: string, time_millis: string }[] }} TimedChange
  * @typedef {{ time_millis: string, author: string, comment: string, request_id: string, routine: boolean,
  *   settings: string[], zones: { origin: string, serial: number, created: boolean, deleted: boolean }[] }} AuditEntry
- * @typedef {{ serial: number, time_millis: string, request_id: string }} HistoryEntry
  */
 
 const UPCOMING_MAX = 2;
