@@ -209,15 +209,10 @@ class CommandOutputTest {
   }
 
   @Test
-  void aNarrowTerminalTruncatesTableRows() {
+  void aNarrowTerminalLosesNoColumn() {
     var run = cli.terminal(40, false).run("node", "list");
-    assertEquals(
-        """
-        NODE      ROLE     REGION   PHASE  VOTE…
-        ns1       primary  eu-west  ready  lead…
-        backup-2  backup   eu-west  ready  list…
-        """,
-        run.out());
+    assertTrue(run.out().startsWith("NODE      ROLE     REGION   PHASE\n"), run.out());
+    assertTrue(run.out().endsWith("  LAST CONTACT: 65 s\n  NOTE: zones differ\n"), run.out());
   }
 
   @Test

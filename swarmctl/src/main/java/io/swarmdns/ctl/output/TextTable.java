@@ -4,40 +4,39 @@ import java.net.IDN;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Prints a text table in constant memory. The first rows are buffered to determine the column
 /// widths; later rows are written immediately, even if they are wider. Numbers are right-aligned.
-/// On a terminal, lines are truncated to the terminal width.
+///
+/// A pipe gets every column, and one line for each row. A terminal gets no empty columns, and the
+/// others are [fitted][TableLayout#fit] to its width. A value without a column follows its row on a
+/// labelled line.
 final class TextTable {
   static final int BUFFERED_ROWS_MAX = 1000;
-  private static final String GAP = "  ";
-  private static final String ELLIPSIS = "…";
 
   private final Terminal terminal;
   private final List<String> titles;
-  private final int[] widths;
   private final boolean[] numbers;
   private final List<List<@Nullable Object>> buffered = new ArrayList<>();
-  private boolean started;
+  private @Nullable TableLayout layout;
   private long rows;
 
   TextTable(Terminal terminal, List<String> titles) {
     this.terminal = terminal;
     this.titles = titles;
-    this.widths = titles.stream().mapToInt(String::length).toArray();
     this.numbers = new boolean[titles.size()];
   }
 
   /// Adds a row, which must have one cell per column.
   void row(List<@Nullable Object> cells) {
     rows++;
-    if (started) {
-      write(cells);
+    if (layout != null) {
+      write(layout, cells);
       return;
     }
     for (int i = 0; i < cells.size(); i++) {
-      widths[i] = Math.max(widths[i], text(cells.get(i)).length());
       numbers[i] |= cells.get(i) instanceof Number;
     }
     buffered.add(cells);
@@ -48,7 +47,7 @@ final class TextTable {
 
   /// Writes the buffered rows. Writes nothing, not even the headings, if the table has no rows.
   void end() {
-    if (!started && !buffered.isEmpty()) {
+    if (!buffered.isEmpty()) {
       begin();
     }
   }
@@ -58,22 +57,69 @@ final class TextTable {
   }
 
   private void begin() {
-    started = true;
-    write(new ArrayList<@Nullable Object>(titles));
-    buffered.forEach(this::write);
+    var columns = IntStream.range(0, titles.size()).mapToObj(this::measure).toList();
+    var chosen =
+        terminal.isTerminal()
+            ? TableLayout.fit(columns.stream().filter(this::hasValues).toList(), terminal.columns())
+            : new TableLayout(columns);
+    layout = chosen;
+    writeSideBySide(chosen.columns(), new ArrayList<@Nullable Object>(titles));
+    for (List<@Nullable Object> cells : buffered) {
+      write(chosen, cells);
+    }
     buffered.clear();
   }
 
-  private void write(List<@Nullable Object> cells) {
-    var line = new StringBuilder();
-    for (int i = 0; i < cells.size(); i++) {
-      String text = text(cells.get(i));
-      if (i > 0) {
-        line.append(GAP);
+  private TableLayout.Column measure(int index) {
+    int width = titles.get(index).length();
+    int longestWord = width;
+    // A long word in the last column displaces no other cell.
+    boolean wordsMustFit = terminal.isTerminal() && index < titles.size() - 1;
+    for (var cells : buffered) {
+      String text = text(cells.get(index));
+      width = Math.max(width, text.length());
+      if (wordsMustFit) {
+        for (var word : text.split(" ", -1)) {
+          longestWord = Math.max(longestWord, word.length());
+        }
       }
-      line.append(numbers[i] ? padLeft(text, widths[i]) : pad(text, widths[i]));
     }
-    terminal.out().println(truncate(line.toString().stripTrailing()));
+    return new TableLayout.Column(index, width, longestWord);
+  }
+
+  private boolean hasValues(TableLayout.Column column) {
+    return buffered.stream().anyMatch(cells -> !text(cells.get(column.index())).isEmpty());
+  }
+
+  private void write(TableLayout chosen, List<@Nullable Object> cells) {
+    writeSideBySide(chosen.columns(), cells);
+    for (int i = 0; i < cells.size(); i++) {
+      String text = chosen.has(i) ? "" : text(cells.get(i));
+      if (!text.isEmpty()) {
+        String label = "  " + titles.get(i) + ": ";
+        LineWrapper.print(terminal, label, label.length(), text);
+      }
+    }
+  }
+
+  private void writeSideBySide(List<TableLayout.Column> columns, List<@Nullable Object> cells) {
+    var wrapped = new ArrayList<List<String>>();
+    int height = 1;
+    for (var column : columns) {
+      String text = text(cells.get(column.index()));
+      wrapped.add(terminal.isTerminal() ? LineWrapper.wrap(text, column.width()) : List.of(text));
+      height = Math.max(height, wrapped.getLast().size());
+    }
+    for (int lineNumber = 0; lineNumber < height; lineNumber++) {
+      var line = new StringBuilder();
+      for (int i = 0; i < columns.size(); i++) {
+        String text = lineNumber < wrapped.get(i).size() ? wrapped.get(i).get(lineNumber) : "";
+        int width = columns.get(i).width();
+        line.append(numbers[columns.get(i).index()] ? padLeft(text, width) : pad(text, width));
+        line.append(TableLayout.GAP);
+      }
+      terminal.out().println(line.toString().stripTrailing());
+    }
   }
 
   /// On a terminal, appends the Unicode form to an internationalized domain name.
@@ -84,14 +130,6 @@ final class TextTable {
     }
     String known = IDN.toUnicode(text, IDN.ALLOW_UNASSIGNED);
     return known.equals(text) ? text : text + " (" + Printable.of(known) + ")";
-  }
-
-  private String truncate(String line) {
-    int columns = terminal.columns();
-    if (columns == 0 || line.length() <= columns) {
-      return line;
-    }
-    return line.substring(0, columns - 1) + ELLIPSIS;
   }
 
   static String pad(String text, int width) {
