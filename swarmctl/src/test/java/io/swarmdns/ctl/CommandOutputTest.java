@@ -1,5 +1,7 @@
 package io.swarmdns.ctl;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import io.swarmdns.proto.ClusterProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -96,8 +98,10 @@ class CommandOutputTest {
     assertEquals("", run.err());
     assertEquals(
         """
-        zones can be changed; backup-2 has not responded for 65 s; 1 warning below
-        unknown whether any one node may fail: ns1 runs an earlier version
+        backup-2 has not responded for 65 s. All 2 zones can be changed.
+        It is unknown whether any one node may fail: ns1 runs an earlier version.
+
+        warning   backup-2 is silent\\x1b[31m: look at it
 
         CLUSTER ID:     00112233445566778899aabbccddeeff
         REPORTED BY:    ns1
@@ -113,15 +117,13 @@ class CommandOutputTest {
         NODE      ROLE     REGION   PHASE  VOTE      APPLIED  LAG  ALIVE  LAST CONTACT  NOTE
         ns1       primary  eu-west  ready  leader        120    0  yes    20 ms
         backup-2  backup   eu-west  ready  listener      100   20  no     65 s          zones differ
-        warning: backup-2 is silent\\x1b[31m: look at it
         """,
         run.out());
     assertEquals(0, run.code());
   }
 
   @Test
-  void fiftyThousandPendingZonesMakeOneLineOfTheStatus() {
-    var before = cli.run("status").out();
+  void fiftyThousandPendingZonesMakeOneEntryOfTheStatus() {
     var status = status().toBuilder();
     status
         .getPendingBuilder()
@@ -134,12 +136,37 @@ class CommandOutputTest {
 
     var run = cli.run("status");
 
-    assertEquals(
-        before
-            + "pending: add a DS record, for a., b., c. and 49,997 more zones; see swarmctl zone list --pending\n",
-        run.out());
+    var entry =
+        """
+        pending   add a DS record, for a., b., c. and 49,997 more zones
+                  $ swarmctl zone list --pending
+        """;
+    assertTrue(run.out().contains(entry), run.out());
     assertEquals(0, run.code());
     assertTrue(cli.run("status", "-o", "json").out().contains("\"zone_count\":50000"));
+  }
+
+  @Test
+  void aTerminalGetsTheInternalsOnlyOnRequest() {
+    cli.terminal(80, false);
+    assertFalse(cli.run("status").out().contains("TERM:"));
+    assertTrue(cli.run("status", "--details").out().contains("TERM:"));
+  }
+
+  @Test
+  void aPipeGetsEachProblemOnOneLine() {
+    var status = status().toBuilder();
+    status
+        .addProblemsBuilder()
+        .setSeverity(ClusterProblem.Severity.CRITICAL)
+        .addNodes("ns1")
+        .setSinceMillis(FakeAdminService.TIME_MILLIS)
+        .setMessage("the disk is full")
+        .setRemedy("Free some space");
+    cluster.status = status.build();
+    assertEquals(
+        List.of("", "critical  at ns1 since 2026-09-21T14:13:20Z: the disk is full. Free some space", ""),
+        cli.run("status").out().lines().toList().subList(2, 5));
   }
 
   @Test
@@ -152,12 +179,12 @@ class CommandOutputTest {
   @Test
   void statusDoesNotPromiseChangesThatTheLeaderCannotCommit() {
     cluster.status = status().toBuilder().addStalledGroups(2).build();
-    assertTrue(cli.run("status").out().contains("placement groups that are stalled: 2;"));
+    assertTrue(cli.run("status").out().contains("placement groups that are stalled: 2."));
     cluster.status = status().toBuilder().addStalledGroups(0).build();
     assertTrue(
         cli.run("status")
             .out()
-            .startsWith("no zone can be changed, because the leader ns1 cannot receive"));
+            .contains("No zone can be changed, because the leader ns1 cannot receive"));
     assertTrue(cli.run("status", "-o", "json").out().contains("\"editable\":false"));
   }
 
@@ -167,14 +194,14 @@ class CommandOutputTest {
 
     var text = cli.run("status").out();
 
-    assertTrue(text.startsWith("ns1 cannot accept changes, because it knows of no leader"), text);
+    assertTrue(text.contains("ns1 cannot accept changes, because it knows of no leader"), text);
   }
 
   @Test
   void statusShowsWhetherAnyOneNodeMayFail() {
-    assertTolerance(Verdict.TOLERANT, "", "any one node may fail", "true");
-    assertTolerance(Verdict.NOT_TOLERANT, "why", "not every node may fail: why", "false");
-    assertTolerance(Verdict.UNKNOWN, "why", "unknown whether any one node may fail: why", "null");
+    assertTolerance(Verdict.TOLERANT, "", "Any one node may fail.", "true");
+    assertTolerance(Verdict.NOT_TOLERANT, "why", "Not every node may fail: why.", "false");
+    assertTolerance(Verdict.UNKNOWN, "why", "It is unknown whether any one node may fail: why.", "null");
   }
 
   private void assertTolerance(Verdict verdict, String reason, String line, String field) {

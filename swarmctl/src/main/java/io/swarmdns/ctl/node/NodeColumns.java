@@ -46,6 +46,17 @@ public final class NodeColumns {
           .withDetail("CORES", "cores", row -> row.node().getMetadata().getCores())
           .withDetail("MEMORY (MIB)", "memory_mib", row -> row.node().getMetadata().getMemoryMib());
 
+  /// The few columns that `status` shows on a terminal.
+  public static final Columns<Row> BRIEF =
+      Columns.<Row>none()
+          .withTableOnly("NODE", row -> name(row.node()))
+          .withTableOnly("REGION", row -> row.node().getMetadata().getRegion())
+          .withTableOnly("ROLE", row -> Cells.enumText(row.node().getRole()))
+          .withTableOnly("VOTE", row -> Cells.enumText(row.node().getVote()))
+          .withTableOnly("STATE", NodeColumns::state)
+          .withTableOnly("LAG", row -> lag(row) == 0 ? null : lag(row))
+          .withTableOnly("NOTE", NodeColumns::note);
+
   private NodeColumns() {}
 
   public static List<Row> rows(SwarmStatus status) {
@@ -68,8 +79,19 @@ public final class NodeColumns {
         : Cells.orNull(Cells.enumText(row.node().getMetadata().getPhase()));
   }
 
+  private static @Nullable Object state(Row row) {
+    return row.node().getLiveness() == NodeStatus.Liveness.SILENT
+        ? "down for " + silence(row.node())
+        : phase(row);
+  }
+
+  /// Returns the time for which an unreachable node has not responded.
+  public static String silence(NodeStatus node) {
+    return ago(node.getLastHeardMillisAgo()) + (node.getNeverHeard() ? " or longer" : "");
+  }
+
   /// Returns the number of committed log entries that the node has not applied yet.
-  private static Object lag(Row row) {
+  private static long lag(Row row) {
     return Math.max(0, row.committedIndex() - row.node().getAppliedIndex());
   }
 

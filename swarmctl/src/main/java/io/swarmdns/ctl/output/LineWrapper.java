@@ -18,8 +18,14 @@ public final class LineWrapper {
   /// @param label may contain colour codes
   /// @param indent the visible width of the label
   public static void print(Terminal terminal, String label, int indent, String text) {
-    var lines = terminal.isTerminal() ? wrap(text, terminal.columns() - indent) : List.of(text);
-    terminal.out().println(label + String.join("\n" + " ".repeat(indent), lines));
+    terminal
+        .out()
+        .println(label + String.join("\n" + " ".repeat(indent), lines(terminal, indent, text)));
+  }
+
+  /// Wraps text to the width of a terminal, less an indent. A pipe gets a single line.
+  public static List<String> lines(Terminal terminal, int indent, String text) {
+    return terminal.isTerminal() ? wrap(text, terminal.columns() - indent) : List.of(text);
   }
 
   /// Returns at least one line.

@@ -20,13 +20,19 @@ public final class StatusCommands {
 
   @Command(
       name = "status",
-      description = "Shows the health of the cluster: its leader, its nodes and any warnings.",
+      description = "Shows the health of the cluster: what works, its problems and its nodes.",
       footer = {"", "Examples:", "  swarmctl status", "  swarmctl status -o json | jq .leader"})
   public static final class Status extends SwarmCommand {
     @Option(
         names = "--jobs",
         description = "Also list the node's background jobs, with their backlog and last success.")
     private boolean listsJobs;
+
+    @Option(
+        names = "--details",
+        description =
+            "Also show the cluster ID, the term and the log indexes, which a pipe always gets.")
+    private boolean showsDetails;
 
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException {
@@ -35,7 +41,12 @@ public final class StatusCommands {
       if (session.isJson()) {
         ClusterStatusView.write(session.json(), status);
       } else {
-        ClusterStatusView.write(session.terminal(), status);
+        var text = new StatusText(session.terminal(), status);
+        if (showsDetails) {
+          text.printWithDetails();
+        } else {
+          text.print();
+        }
         if (listsJobs) {
           session.terminal().out().println();
           ClusterStatusView.JOBS.printTable(session.terminal(), status.getJobsList());
@@ -123,7 +134,7 @@ public final class StatusCommands {
         terminal.out().print(CLEAR);
       }
       terminal.out().println("swarmctl watch, " + Columns.text(Instant.now()));
-      ClusterStatusView.write(terminal, status);
+      new StatusText(terminal, status).print();
       if (status.getTrailsList().stream().anyMatch(trail -> trail.getAnswers() > 0)) {
         terminal.out().println();
         terminal.out().println("queries that " + status.getAskedNode() + " relays to other nodes:");

@@ -81,9 +81,10 @@ record StatusCheck(Path swarmctl, Map<Integer, String> zones) {
     try (var output = command.start().inputReader()) {
       status = output.readAllAsString();
     }
-    boolean isEditable = status.contains("zones can be changed");
+    boolean isEditable =
+        status.contains("zones can be changed") || status.contains("Zones can be changed");
     boolean isBlocked =
-        status.contains("no zone can be changed")
+        status.contains("No zone can be changed")
             || status.contains("cannot accept changes, because");
     if (!isEditable && !isBlocked) {
       return Optional.of("swarmctl status failed at " + node.name() + ": " + status);

@@ -45,7 +45,8 @@ final class NodeWarningsIT {
       cluster.await("n1 is ready again", asked::isReady);
       var status = asked.ctl("status").mustSucceed();
       assertTrue(
-          status.matches("(?s)zones can be changed; n2 has not responded for \\d+ m?s or longer.*"),
+          status.matches(
+              "(?s)n2 has not responded for \\d+ m?s or longer\\. All .*can be changed.*"),
           status);
       assertEquals(0, asked.metric("swarmdns_swarm_node_up{node=\"n2\"}"));
     }
