@@ -194,6 +194,21 @@ class EditCommandsTest {
   }
 
   @Test
+  void aTerminalGetsTheNodesInTheResultLine() {
+    var live = NodeLive.newBuilder().setNode("ns1").setLive(true).build();
+    var lagging = NodeLive.newBuilder().setNode("ns2").setReason("lags by 40").build();
+    cli.terminal(80, false);
+    cluster.liveNodes = List.of(live, lagging);
+    assertEquals(
+        "example.org. serial 8 committed, and live on 1 of 2 nodes; ns2: lags by 40\n",
+        cli.run("record", "add", "example.org", "a", "A", "192.0.2.9", "--wait=live").out());
+    cluster.liveNodes = List.of(live, lagging.toBuilder().setLive(true).build());
+    assertEquals(
+        "example.org. serial 9 committed, and live on all 2 nodes\n",
+        cli.run("record", "add", "example.org", "b", "A", "192.0.2.9", "--wait=live").out());
+  }
+
+  @Test
   void committedButNotLiveHasItsOwnExitCode() {
     cluster.liveNodes =
         List.of(

@@ -228,7 +228,7 @@ final class BackupRestoreCommands {
         return ExitCode.FAILED;
       }
       steering.commit(session);
-      return new EditRunner(session, edit, text.name()).run(plan.toImport());
+      return new EditRunner(session, edit, text.name()).afterConfirmation().run(plan.toImport());
     }
   }
 }

@@ -3,7 +3,7 @@ package io.swarmdns.ctl.bulk;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.YesOption;
 import io.swarmdns.ctl.edit.ChangesetCall;
-import io.swarmdns.ctl.edit.EditDiffPrinter;
+import io.swarmdns.ctl.edit.EditDiff;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.edit.SubmissionResult;
@@ -143,7 +143,7 @@ public record BulkEdit(CommandSession session, EditOptions options, YesOption ye
     Optional.ofNullable(previews.get(zone(call.changeset()))).ifPresent(report::afterPreview);
     var outcome = report.submit(call, zone(call.changeset()), result);
     if (!previews.isEmpty() && outcome instanceof SubmissionResult.Done done) {
-      new EditDiffPrinter(session).printUndo(done.committed());
+      EditDiff.fetch(session, done.committed()).printUndo(session);
     }
     return new BulkReport.ZoneResult(
         report.report(outcome, call.requestId()),

@@ -17,6 +17,7 @@ import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.TimedChangeInfo;
+import io.swarmdns.proto.Wait;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneSerial;
 import io.swarmdns.system.Plural;
@@ -28,15 +29,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Runs one edit and reports its progress and outcome. Text output is printed as events occur; JSON
-/// output is one object at the end.
+/// Runs one edit and reports its progress and outcome. Text output is the diff, the result and the
+/// command that undoes the edit, in this order. JSON output is one object at the end.
 public final class EditRunner implements EditSubmitter.Listener {
   private static final int REPORTED_RETRIES_MAX = 3;
 
   private final CommandSession session;
   private final EditOptions options;
   private final String file;
-  private final Set<String> reportedNodes = new HashSet<>();
+  private final CommitOutput commitOutput;
+  private Optional<Committed> commit = Optional.empty();
+  private boolean isDiffKnown;
+  private boolean isProgressShown;
   private int retries;
   private final Set<Object> warned = new HashSet<>();
   private final List<String> previewed = new ArrayList<>();
@@ -51,6 +55,13 @@ public final class EditRunner implements EditSubmitter.Listener {
     this.session = session;
     this.options = options;
     this.file = file;
+    commitOutput = new CommitOutput(session);
+  }
+
+  /// Omits the diff, because the user has just confirmed it.
+  public EditRunner afterConfirmation() {
+    isDiffKnown = true;
+    return this;
   }
 
   /// Suppresses the warnings that the preview of the edit has already printed.
@@ -87,14 +98,21 @@ public final class EditRunner implements EditSubmitter.Listener {
       }
       options.enforceStrict(session);
     }
-    var outcome = submit(call);
+    var outcome = send(call);
     // In a zone's history, an undelete changes only the serial, so there is no diff to print.
     boolean undeletes =
         call instanceof ChangesetCall edit
             && edit.changeset().getZonesList().stream().anyMatch(ZoneEdit::getUndelete);
+    var diff = EditDiff.NONE;
     if (!undeletes && outcome instanceof SubmissionResult.Done(Committed committed, var _)) {
-      new EditDiffPrinter(session).print(committed);
+      diff = EditDiff.fetch(session, committed);
     }
+    if (!isDiffKnown) {
+      diff.printLines(session);
+    }
+    diff.printWarnings(session);
+    printResult();
+    diff.printUndo(session);
     timedChange.ifPresent(change -> change.printCreated(session));
     return finish(outcome, call.requestId());
   }
@@ -158,11 +176,29 @@ public final class EditRunner implements EditSubmitter.Listener {
     return plan.exitCode();
   }
 
+  /// Submits the edit, and prints the result if the edit is committed.
   public SubmissionResult submit(EditCall call) throws InterruptedException {
+    var outcome = send(call);
+    printResult();
+    return outcome;
+  }
+
+  private SubmissionResult send(EditCall call) throws InterruptedException {
     if (options.dryRun()) {
       throw new IllegalStateException("an edit must not be submitted in a dry run");
     }
-    return EditSubmitter.submit(session.cluster(), call, this);
+    try {
+      var outcome = EditSubmitter.submit(session.cluster(), call, this);
+      endProgress();
+      if (outcome instanceof SubmissionResult.Done(_, var live)) {
+        live.ifPresent(this::addNodes);
+      }
+      return outcome;
+    } catch (CommandFailure e) {
+      endProgress();
+      printResult(); // The failure may concern only the wait after the commit.
+      throw e;
+    }
   }
 
   /// Returns the outcome of one edit of a bulk operation. If the batch result is a commit or a
@@ -185,12 +221,14 @@ public final class EditRunner implements EditSubmitter.Listener {
     }
     for (var message : messages) {
       if (message.hasCommitted()) {
-        committed(message.getCommitted());
-        return new SubmissionResult.Done(
-            message.getCommitted(),
+        var live =
             Optional.of(messages.getLast())
                 .filter(EditProgress::hasLive)
-                .map(EditProgress::getLive));
+                .map(EditProgress::getLive);
+        commit = Optional.of(message.getCommitted());
+        live.ifPresent(this::addNodes);
+        printResult();
+        return new SubmissionResult.Done(message.getCommitted(), live);
       }
       var refused = message.getRefused();
       if (message.hasRefused()
@@ -209,16 +247,29 @@ public final class EditRunner implements EditSubmitter.Listener {
 
   @Override
   public void committed(Committed committed) {
+    commit = Optional.of(committed);
+    if (options.level() == Wait.LIVE) {
+      showProgress("committed; waiting for the nodes");
+    }
+  }
+
+  private void addNodes(LiveOutcome live) {
+    live.getNodesList().forEach(commitOutput::add);
+  }
+
+  private void printResult() {
+    commit.ifPresent(this::printResult);
+  }
+
+  private void printResult(Committed committed) {
     for (ZoneSerial zone : committed.getZonesList()) {
-      String name = Printable.of(zone.getOrigin());
-      session.print(
-          zone.getRemoved()
-              ? name + " deleted, committed"
-              : name + " serial " + Integer.toUnsignedLong(zone.getSerial()) + " committed");
+      commitOutput.printZone(zone);
       // Omit this hint in a bulk deletion: only a limited number of deleted zones are retained, so
       // later deletions can make this zone unrecoverable.
       if (zone.getRecoverable() && bulkZone.isEmpty()) {
-        session.print("to restore it: swarmctl zone undelete " + ShellCommand.word(name));
+        session.print(
+            "to restore it: swarmctl zone undelete "
+                + ShellCommand.word(Printable.of(zone.getOrigin())));
       }
     }
     changedNothing = committed.getZonesCount() == 0;
@@ -230,6 +281,7 @@ public final class EditRunner implements EditSubmitter.Listener {
     if (committed.getRepeated()) {
       session.print("(an earlier request with the same ID had already applied this change)");
     }
+    commitOutput.printNodes();
     if (bulkZone.isEmpty()) {
       session.terminal().flush();
     }
@@ -260,19 +312,7 @@ public final class EditRunner implements EditSubmitter.Listener {
 
   @Override
   public void nodeStatus(NodeLive node) {
-    if (!reportedNodes.add(node.getNode() + node.getLive())) {
-      return;
-    }
-    String name = "  " + Printable.of(node.getNode());
-    session.print(
-        node.getLive()
-            ? name + " " + session.colours().good("live")
-            : name + " " + session.colours().bad("not live") + ": " + reason(node));
-    session.terminal().flush();
-  }
-
-  private static String reason(NodeLive node) {
-    return node.getReason().isEmpty() ? "no reason given" : Printable.of(node.getReason());
+    commitOutput.add(node);
   }
 
   @Override
@@ -283,17 +323,30 @@ public final class EditRunner implements EditSubmitter.Listener {
       session.warn(withoutPreviewed(progress.getWarning()));
     }
     session.warn(progress.getWarningsList().stream().filter(warned::add).toList(), file);
-    if (session.isJson() || !session.terminal().isTerminal()) {
-      return;
-    }
-    String line =
+    showProgress(
         progress.getBytesToReplicate() > 0
             ? "replicated %,d of %,d bytes"
                 .formatted(progress.getBytesReplicated(), progress.getBytesToReplicate())
             : "received %,d bytes, %s"
-                .formatted(progress.getBytesReceived(), Plural.of(progress.getRecords(), "record"));
+                .formatted(
+                    progress.getBytesReceived(), Plural.of(progress.getRecords(), "record")));
+  }
+
+  /// Shows a line on a terminal until the next call.
+  private void showProgress(String line) {
+    if (session.isJson() || !session.terminal().isTerminal()) {
+      return;
+    }
+    isProgressShown = !line.isEmpty();
+    session.terminal().out().flush();
     session.terminal().err().print("\r" + line + "\u001b[K\r");
     session.terminal().err().flush();
+  }
+
+  private void endProgress() {
+    if (isProgressShown) {
+      showProgress("");
+    }
   }
 
   @Override
@@ -349,7 +402,6 @@ public final class EditRunner implements EditSubmitter.Listener {
   }
 
   private ExitCode reportLive(LiveOutcome live) {
-    live.getNodesList().forEach(this::nodeStatus);
     if (live.getAllLive()) {
       return ExitCode.DONE;
     }

@@ -42,6 +42,18 @@ final class ZoneHistoryCommands {
     }
   }
 
+  /// Commits a change whose preview has been printed, if the user confirms it.
+  private static ExitCode confirmAndRun(
+      CommandSession session, String question, EditOptions edit, Changeset changeset)
+      throws InterruptedException {
+    if (!session.confirmed(question, new YesOption())) {
+      return ExitCode.FAILED;
+    }
+    return new EditRunner(session, edit, "")
+        .afterConfirmation()
+        .run(new ChangesetCall(changeset, edit.level()));
+  }
+
   @Command(
       name = "history",
       description = "Shows who changed a zone, when and why, newest change first.",
@@ -223,9 +235,7 @@ final class ZoneHistoryCommands {
         var plan = new ChangesetCall(changeset.build(), edit.level()).plan(session);
         plan.throwIfRefused();
         bindToPreview(changeset, plan);
-        if (!session.confirmed("Undo?", yes)) {
-          return ExitCode.FAILED;
-        }
+        return confirmAndRun(session, "Undo?", edit, changeset.build());
       }
       return EditRunner.run(session, edit, changeset.build());
     }
@@ -274,9 +284,7 @@ final class ZoneHistoryCommands {
         var plan = plan(session, changeset.build());
         plan.throwIfRefused();
         bindToPreview(changeset, plan);
-        if (!session.confirmed("Roll back?", yes)) {
-          return ExitCode.FAILED;
-        }
+        return confirmAndRun(session, "Roll back?", edit, changeset.build());
       }
       return EditRunner.run(session, edit, changeset.build());
     }

@@ -1,5 +1,6 @@
 package io.swarmdns.ctl.edit;
 
+import java.util.Optional;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.connect.Backoff;
 import io.swarmdns.ctl.outcome.CommandFailure;
@@ -15,53 +16,44 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Prints the diff of a committed edit to standard error, followed by the command that undoes the
-/// edit.
-public record EditDiffPrinter(CommandSession session) {
+/// The diff of a committed edit. The diff and the commands that undo it go to standard error,
+/// because scripts read the result from standard output.
+public final class EditDiff {
+  static final EditDiff NONE = new EditDiff(List.of());
+
   /// The limit on printed diff lines. `zone diff` shows the rest.
   private static final int LINES_MAX = 20;
 
-  /// The maximum number of attempts to fetch a diff. Retries are needed because the contacted node
-  /// can apply the edit slightly later than the leader.
+  /// How long to retry fetching a diff. The contacted node can apply the edit slightly later than
+  /// the leader.
   private static final Duration WAIT_MAX = Duration.ofMillis(500);
 
-  /// Prints the diff of each zone. A diff that cannot be fetched is skipped, because the edit
-  /// itself succeeded.
-  void print(Committed committed) throws InterruptedException {
-    fetch(committed, this::show);
+  private final List<ZoneDiff> zones;
+
+  private record ZoneDiff(String origin, PlanSummary summary, List<String> lines) {}
+
+  private EditDiff(List<ZoneDiff> zones) {
+    this.zones = zones;
   }
 
-  /// Prints only the undo commands, for an edit whose preview has shown the diff. The preview's
-  /// serial is unsuitable, because another edit may have followed the preview.
-  public void printUndo(Committed committed) throws InterruptedException {
-    fetch(
-        committed,
-        (origin, summary, lines) -> {
-          if (!lines.isEmpty()) {
-            showUndo(origin, summary);
-          }
-        });
-  }
-
-  private interface Output {
-    void show(String origin, PlanSummary summary, List<String> lines);
-  }
-
-  private void fetch(Committed committed, Output output) throws InterruptedException {
+  /// Fetches the diff of each zone. A diff that cannot be fetched is skipped, because the edit
+  /// itself succeeded. For JSON output, only the diagnostics are collected.
+  public static EditDiff fetch(CommandSession session, Committed committed) throws InterruptedException {
     if (committed.getRepeated()) {
-      return;
+      return NONE;
     }
+    var zones = new ArrayList<ZoneDiff>();
     for (ZoneSerial zone : committed.getZonesList()) {
       if (!zone.getRemoved()) {
-        var _ =
-            new Backoff(WAIT_MAX)
-                .await(() -> tryPrint(committed, zone, output), isPrinted -> isPrinted);
+        new Backoff(WAIT_MAX)
+            .await(() -> tryFetch(session, committed, zone), Optional::isPresent)
+            .ifPresent(zones::add);
       }
     }
-    session.terminal().err().flush();
+    return session.isJson() ? NONE : new EditDiff(zones);
   }
 
-  private boolean tryPrint(Committed committed, ZoneSerial zone, Output output)
+  private static Optional<ZoneDiff> tryFetch(CommandSession session, Committed committed, ZoneSerial zone)
       throws InterruptedException {
     var request =
         DiffRequest.newBuilder()
@@ -77,16 +69,18 @@ public record EditDiffPrinter(CommandSession session) {
         piece.getLines().lines().forEach(lines::add);
       }
     } catch (CommandFailure _) {
-      return false;
+      return Optional.empty();
     }
     session.cluster().diagnostics().addFrom(summary);
-    if (!session.isJson()) {
-      output.show(Printable.of(zone.getOrigin()), summary, lines);
-    }
-    return true;
+    return Optional.of(new ZoneDiff(Printable.of(zone.getOrigin()), summary, lines));
   }
 
-  private void show(String origin, PlanSummary summary, List<String> lines) {
+  void printLines(CommandSession session) {
+    session.terminal().out().flush();
+    zones.forEach(zone -> printLines(session, zone.origin(), zone.lines()));
+  }
+
+  private static void printLines(CommandSession session, String origin, List<String> lines) {
     var err = session.terminal().err();
     var changed = lines.stream().filter(line -> !isSoa(line)).toList();
     // Every edit changes the SOA record, so show the SOA record only if nothing else changed.
@@ -97,23 +91,23 @@ public record EditDiffPrinter(CommandSession session) {
           "... and %s; to see all of them: swarmctl zone diff %s%n",
           Plural.of(shown.size() - LINES_MAX, "more line"), ShellCommand.word(origin));
     }
-    if (!shown.isEmpty()) {
-      showUndo(origin, summary);
     }
-    session.warn(summary.getWarningsList(), "");
+
+  void printWarnings(CommandSession session) {
+    zones.forEach(zone -> session.warn(zone.summary().getWarningsList(), ""));
   }
 
-  private void showUndo(String origin, PlanSummary summary) {
-    long serial = Integer.toUnsignedLong(summary.getToSerial());
-    session.terminal().out().flush();
-    session
-        .terminal()
-        .err()
-        .println(
-            "to undo: swarmctl zone undo "
-                + ShellCommand.word(origin)
-                + " "
-                + ShellCommand.word(serial));
+  /// Prints the commands that undo the edit. A preview's serial would be unsuitable, because
+  /// another edit may have followed the preview.
+  public void printUndo(CommandSession session) {
+    for (var zone : zones) {
+      if (!zone.lines().isEmpty()) {
+        long serial = Integer.toUnsignedLong(zone.summary().getToSerial());
+        var command = ShellCommand.of("swarmctl zone undo", zone.origin(), serial);
+        session.terminal().out().flush();
+        session.terminal().err().println("to undo: " + command);
+      }
+    }
   }
 
   private static boolean isSoa(String line) {
