@@ -228,12 +228,7 @@ class EditCommandsTest {
             .addProblems(TextProblem.newBuilder().setMessage("not an address").setAdvice("add .1"))
             .build());
     var run = cli.run("record", "add", "example.org", "a", "A", "192.0.2");
-    assertEquals(
-        """
-        swarmctl: not an address (add .1)
-        swarmctl: example.org.: rejected: syntax error
-        """,
-        run.err());
+    assertEquals("swarmctl: example.org.: rejected: not an address (add .1)\n", run.err());
     assertEquals(3, run.code());
   }
 
@@ -320,7 +315,7 @@ class EditCommandsTest {
             "--request-id",
             "0199b5a0c0007123a23456789abcdef0");
     assertEquals(3, run.code());
-    assertTrue(run.err().contains("too old to check whether it was already applied"), run.err());
+    assertTrue(run.err().contains("too old; see swarmctl zone history, and if"), run.err());
     assertEquals(1, cluster.changesets.size());
     assertEquals(0x0199b5a0c000L, cluster.changesets.getFirst().getMadeMillis());
   }

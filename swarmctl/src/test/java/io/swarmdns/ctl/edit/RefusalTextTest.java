@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.TextProblem;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class RefusalTextTest {
@@ -23,6 +24,39 @@ final class RefusalTextTest {
   @Test
   void anotherUnknownTypeKeepsTheAdviceOfTheNode() {
     assertEquals(
-        "unknown record type 'POOLS' (write TYPEnnn)", line("unknown record type 'POOLS'"));
+        "the change: rejected: unknown record type 'POOLS' (write TYPEnnn)",
+        line("unknown record type 'POOLS'"));
+  }
+
+  private static List<String> lines(Refused.Kind kind, String file, String... messages) {
+    var refused = Refused.newBuilder().setKind(kind).setOrigin("a.");
+    List.of(messages).forEach(message -> refused.addProblemsBuilder().setMessage(message));
+    return RefusalText.lines(refused.build(), file);
+  }
+
+  @Test
+  void theReasonOfTheNodeReplacesTheGeneralOne() {
+    assertEquals(
+        List.of("a.: rejected: the records are managed by the cluster"),
+        lines(Refused.Kind.INVALID, "", "the records are managed by the cluster"));
+    assertEquals(
+        List.of("a.: rejected: the resulting zone would be invalid"),
+        lines(Refused.Kind.INVALID, ""));
+  }
+
+  @Test
+  void theGeneralRemedyIsAddedOnlyIfTheNodeGivesNone() {
+    assertEquals(
+        List.of("a.: rejected: busy; retry later"), lines(Refused.Kind.OVERLOADED, "", "busy"));
+    assertEquals(
+        List.of("a.: rejected: busy: retry soon"),
+        lines(Refused.Kind.OVERLOADED, "", "busy: retry soon"));
+  }
+
+  @Test
+  void theProblemsOfAFileAreListedBeforeTheResult() {
+    assertEquals(
+        List.of("a.zone: one", "a.zone: two", "a.: rejected because of the 2 problems above"),
+        lines(Refused.Kind.MALFORMED, "a.zone", "one", "two"));
   }
 }

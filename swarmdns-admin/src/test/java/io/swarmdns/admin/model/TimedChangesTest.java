@@ -76,7 +76,7 @@ class TimedChangesTest extends TimedChangesFixture {
     long entries = cluster.entryCount();
     var set = "record set a.test www A 192.0.2.9 ";
     assertMentions(ctl(3, set + "--at " + in(-1)), "in the past");
-    assertMentions(ctl(3, set + "--at " + in(-1)), "rejected; nothing was changed");
+    assertMentions(ctl(3, set + "--at " + in(-1)), "a.test.: rejected: ");
     assertMentions(ctl(2, "record add a.test @ TXT x --for 7 days"), "has no unit");
     assertMentions(ctl(2, set + "--for 1M"), "minutes or months");
     assertMentions(ctl(2, set + "--at tomorrow"), "not a date with a time");

@@ -220,7 +220,9 @@ record EditPolicy(GroupContents state) {
       throw new ChangesetRefused(
           mustBeNew ? Kind.ZONE_EXISTS : Kind.MOVING,
           zone,
-          "the zone is in placement group " + placed.getGroup());
+          (mustBeNew ? "the zone already exists" : "the zone is")
+              + " in placement group "
+              + placed.getGroup());
     }
   }
 }
