@@ -5,7 +5,6 @@ import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.output.JsonOutput;
-import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.proto.DoctorCheck;
 import io.swarmdns.proto.DoctorRequest;
 import java.time.Duration;
@@ -45,19 +44,8 @@ public final class DoctorCommand extends SwarmCommand {
             .cluster()
             .call(admin -> admin.withDeadlineAfter(TIMEOUT).doctor(request))
             .getChecksList();
-    for (var check : checks) {
-      session.print(
-          Printable.of(
-              "%-8s %s"
-                  .formatted(
-                      check.getUnchecked().isEmpty() ? state(check) : check.getUnchecked() + ":",
-                      check.getTitle())));
-      for (var finding : check.getFindingsList()) {
-        session.print("         - " + Printable.of(finding.getText()));
-        if (!finding.getCommand().isEmpty()) {
-          session.print("           $ " + Printable.of(finding.getCommand()));
-        }
-      }
+    if (!session.isJson()) {
+      new DoctorText(session.terminal(), checks).print();
     }
     session.printJson(json -> fields(json, checks));
     return checks.stream()

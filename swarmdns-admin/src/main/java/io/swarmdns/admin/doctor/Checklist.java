@@ -21,16 +21,16 @@ final class Checklist {
   private final Map<Item, String> unchecked = new EnumMap<>(Item.class);
 
   enum Item {
-    STATUS("The cluster is healthy"),
-    ROOT_KEY("The root key is stored offline"),
-    BACKUP("Backups are stored outside the cluster"),
-    DRILL("A restore has been tested"),
-    CERTIFICATE("Encrypted services have a trusted certificate"),
-    ZONES("The zones pass their checks"),
-    NAME_SERVERS("NS records lead to several of the cluster's servers"),
-    SECONDARIES("Secondary servers know all nodes"),
-    GRANTS("No grant lets everybody change records"),
-    HIDDEN_RECORDS("No zone hides internal records");
+    STATUS("Cluster health"),
+    ROOT_KEY("Root key"),
+    BACKUP("Backups"),
+    DRILL("Restore test"),
+    CERTIFICATE("TLS certificate"),
+    ZONES("Zone contents"),
+    NAME_SERVERS("Name servers"),
+    SECONDARIES("Secondary servers"),
+    GRANTS("Update grants"),
+    HIDDEN_RECORDS("Internal records");
 
     private final String title;
 

@@ -58,7 +58,8 @@ class SelfCheckIT {
           "doctor",
           "at n2: the node would not work",
           "at n1, n2: vault s3://b/",
-          "not applicable: Encrypted services");
+          "TLS certificate",
+          "not applicable");
 
       bucket.mode = MemoryBucket.Mode.WORKING;
       Files.writeString(key, saved);
