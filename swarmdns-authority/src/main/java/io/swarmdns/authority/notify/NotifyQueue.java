@@ -3,6 +3,7 @@ package io.swarmdns.authority.notify;
 import io.swarmdns.authority.notify.SecondaryState.Reachability;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,6 +42,14 @@ final class NotifyQueue {
   private static final int DOUBLINGS_MAX = 20;
   private static final int EXAMPLES_MAX = 5;
 
+  /// The first zone in this order represents the server's state, which thus changes only with its
+  /// cause.
+  private static final Comparator<PendingNotify> REPORTED_FIRST =
+      Comparator.comparing((PendingNotify zone) -> zone.ahead().isEmpty())
+          .thenComparing(zone -> zone.error().isEmpty())
+          .thenComparingLong(zone -> zone.sinceMillis)
+          .thenComparing(zone -> zone.zone().id());
+
   private final Map<ZoneId, PendingNotify> pending = new HashMap<>();
 
   /// The pending zones, ordered by due time. An entry is stale and is skipped if its time differs
@@ -53,7 +62,10 @@ final class NotifyQueue {
 
   private SecondaryServer server;
   private Reachability contact = Reachability.UNKNOWN;
-  private String problem = "";
+
+  /// Why the last unanswered message has failed.
+  private String silence = "";
+
   private int inFlight;
   private int unanswered;
 
@@ -140,7 +152,6 @@ final class NotifyQueue {
     // status current.
     if (pending.isEmpty()) {
       contact = Reachability.UNKNOWN;
-      problem = "";
     }
   }
 
@@ -222,9 +233,6 @@ final class NotifyQueue {
     }
     if (zone.onReply(task, reply, nowMillis)) {
       pending.remove(task.zone().id());
-      if (pending.isEmpty()) {
-        problem = "";
-      }
     } else {
       enqueue(zone);
     }
@@ -241,7 +249,7 @@ final class NotifyQueue {
   private void updateContact(SecondaryReply reply, long nowMillis) {
     switch (reply) {
       case SecondaryReply.NoResponse(String reason) -> {
-        problem = reason;
+        silence = reason;
         contact = Reachability.UNREACHABLE;
         unanswered++;
         if (isDown()) {
@@ -254,11 +262,10 @@ final class NotifyQueue {
           failedMillis = nowMillis;
         }
       }
-      case SecondaryReply.Refused(String reason) -> {
-        problem = reason;
-        markReachable(nowMillis);
-      }
-      case SecondaryReply.Acknowledged _, SecondaryReply.Serial _, SecondaryReply.Ahead _ ->
+      case SecondaryReply.Refused _,
+          SecondaryReply.Acknowledged _,
+          SecondaryReply.Serial _,
+          SecondaryReply.Ahead _ ->
           markReachable(nowMillis);
     }
   }
@@ -301,21 +308,25 @@ final class NotifyQueue {
     long since =
         pending.values().stream().mapToLong(zone -> zone.sinceMillis).min().orElse(nowMillis);
     var ahead = pending.values().stream().filter(zone -> zone.ahead().isPresent()).toList();
-    var aheadReason =
-        ahead.stream()
-            .findFirst()
-            .flatMap(zone -> zone.ahead().map(it -> it.reason(zone.zone().id())));
+    var first = pending.values().stream().min(REPORTED_FIRST);
     return new SecondaryState(
         server,
         contact,
         pending.size(),
         ahead.size(),
         nowMillis - since,
-        Stream.concat(ahead.stream(), pending.values().stream())
+        Stream.concat(Stream.concat(first.stream(), ahead.stream()), pending.values().stream())
             .map(zone -> zone.zone().id())
             .distinct()
             .limit(EXAMPLES_MAX)
             .toList(),
-        aheadReason.filter(_ -> contact == Reachability.REACHABLE).orElse(problem));
+        first.map(this::cause).orElse(""));
+  }
+
+  private String cause(PendingNotify zone) {
+    if (contact == Reachability.UNREACHABLE) {
+      return silence;
+    }
+    return zone.ahead().map(ahead -> ahead.reason(zone.zone().id())).orElse(zone.error());
   }
 }

@@ -42,6 +42,11 @@ final class PendingNotify {
   /// The server's last serial, if that is higher than the zone's serial.
   private Optional<SecondaryReply.Ahead> ahead = Optional.empty();
 
+  /// The server's error in its last response to each kind of message; empty if there was none.
+  private String notifyError = "";
+
+  private String queryError = "";
+
   PendingNotify(ChangedZone zone, long nowMillis) {
     this.zone = zone;
     sinceMillis = nowMillis;
@@ -70,6 +75,13 @@ final class PendingNotify {
 
   Optional<SecondaryReply.Ahead> ahead() {
     return ahead;
+  }
+
+  /// Returns the server's error about this zone, or an empty string. NOTIFY messages and SOA
+  /// queries alternate and often fail differently, so the error of the NOTIFY always takes
+  /// precedence.
+  String error() {
+    return notifyError.isEmpty() ? queryError : notifyError;
   }
 
   long dueMillis() {
@@ -101,6 +113,13 @@ final class PendingNotify {
   /// @return whether the secondary server has the current serial
   boolean onReply(NotifyQueue.Task task, SecondaryReply reply, long nowMillis) {
     isInFlight = false;
+    if (!(reply instanceof SecondaryReply.NoResponse)) {
+      var error = reply instanceof SecondaryReply.Refused(String reason) ? reason : "";
+      switch (task.type()) {
+        case NOTIFY -> notifyError = error;
+        case SOA_QUERY -> queryError = error;
+      }
+    }
     if (reply instanceof SecondaryReply.Ahead higher) {
       ahead = Optional.of(higher);
     } else if (reply instanceof SecondaryReply.Serial) {

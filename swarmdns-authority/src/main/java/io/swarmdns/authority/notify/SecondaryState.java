@@ -11,7 +11,7 @@ import java.util.List;
 /// @param zonesAhead how many of those zones have a higher serial on the server than in the cluster
 /// @param behindMillis how long the oldest of those zones has been pending
 /// @param examples a few of those zones
-/// @param problem the most recent error; empty if there is none
+/// @param problem why the first of `examples` is behind; empty if no error is known
 public record SecondaryState(
     SecondaryServer server,
     Reachability contact,

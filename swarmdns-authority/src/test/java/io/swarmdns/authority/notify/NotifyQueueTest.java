@@ -229,6 +229,42 @@ class NotifyQueueTest {
   }
 
   @Test
+  void theCauseDoesNotAlternateWithTheKindOfMessage() {
+    secondary = task -> new SecondaryReply.Refused("refuses the " + task.type());
+    queue.changed(changed(7), now);
+    for (int minute = 0; minute < 120; minute++) {
+      advance(Duration.ofMinutes(1));
+      assertEquals("refuses the NOTIFY", queue.state(now).problem());
+    }
+  }
+
+  @Test
+  void theCauseBelongsToTheFirstExample() {
+    var refused = ZoneId.ofOrigin("refused.example");
+    secondary =
+        task ->
+            task.zone().id().equals(refused)
+                ? new SecondaryReply.Refused("refuses")
+                : new SecondaryReply.Serial(6);
+    queue.changed(changed(7), now);
+    queue.changed(new ChangedZone(refused, 0, 7, true), now);
+    advance(Duration.ofMinutes(2));
+    assertEquals(List.of(refused, ZONE), queue.state(now).examples());
+    assertEquals("refuses", queue.state(now).problem());
+  }
+
+  @Test
+  void aServerThatRespondsAgainIsNotReportedAsSilent() {
+    queue.changed(changed(7), now);
+    advance(Duration.ofMinutes(1));
+    assertEquals("does not answer", queue.state(now).problem());
+
+    secondary = _ -> new SecondaryReply.Serial(6);
+    advance(PendingNotify.BACKOFF_MAX);
+    assertEquals("", queue.state(now).problem());
+  }
+
+  @Test
   void serialsWrapAround() {
     secondary =
         task ->

@@ -220,8 +220,12 @@ public final class NodeWarnings {
                     "secondary server "
                         + first.server().address()
                         + andMore(secondaries.behind())
-                        + " has been out of date for more than a minute"
-                        + (first.problem().isEmpty() ? "" : ": it " + truncate(first.problem())))
+                        + " has been out of date for more than a minute on zone "
+                        + (first.examples().getFirst() + andMore(first.zonesBehind()))
+                        + ": it "
+                        + (first.problem().isEmpty()
+                            ? "has not transferred the zone"
+                            : truncate(first.problem())))
                 .about("server " + first.server().address()));
   }
 

@@ -9,6 +9,10 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.swarmdns.authority.alias.AliasJob;
+import io.swarmdns.authority.client.ServerAddress;
+import io.swarmdns.authority.notify.NotifyOptions;
+import io.swarmdns.authority.notify.SecondaryServer;
+import io.swarmdns.authority.notify.SecondaryState;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.xfrin.UnconfirmedZone;
@@ -126,6 +130,26 @@ class NodeWarningsTest {
     assertEquals(
         Optional.empty(),
         NodeWarnings.ofSecondaries(new SecondarySummary(0, 1, 0, 0, 0, Optional.empty())));
+  }
+
+  @Test
+  void anOutOfDateSecondaryIsReportedWithTheZoneAndTheCause() {
+    var options =
+        new NotifyOptions(Optional.empty(), List.of(), Map.of(), /* includesPrivate= */ false);
+    var state =
+        new SecondaryState(
+            new SecondaryServer(ServerAddress.parse("192.0.2.53"), options),
+            SecondaryState.Reachability.REACHABLE,
+            3,
+            0,
+            90_000,
+            List.of(ZoneId.ofOrigin("example.org")),
+            "responds with REFUSED");
+    assertEquals(
+        "secondary server 192.0.2.53:53 has been out of date for more than a minute on zone example.org. (and 2 more): it responds with REFUSED",
+        NodeWarnings.ofSecondaries(new SecondarySummary(1, 3, 0, 0, 0, Optional.of(state)))
+            .orElseThrow()
+            .message());
   }
 
   @Test
