@@ -443,7 +443,7 @@ public enum ProblemKind {
   GUARD_REFUSAL(
       WARNING,
       "guards",
-      "A guard has refused an automatic change",
+      "A guard has refused a change",
       "Correct the client, or allow the change",
       "SwarmdnsChangeRefused"),
   GUARD_SUSPENDED(INFO, "guards", "A guard is suspended", "Wait until the suspension ends"),
