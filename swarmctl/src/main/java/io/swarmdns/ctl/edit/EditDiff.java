@@ -1,6 +1,5 @@
 package io.swarmdns.ctl.edit;
 
-import java.util.Optional;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.connect.Backoff;
 import io.swarmdns.ctl.outcome.CommandFailure;
@@ -15,6 +14,7 @@ import io.swarmdns.system.ShellCommand;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// The diff of a committed edit. The diff and the commands that undo it go to standard error,
 /// because scripts read the result from standard output.
@@ -38,7 +38,8 @@ public final class EditDiff {
 
   /// Fetches the diff of each zone. A diff that cannot be fetched is skipped, because the edit
   /// itself succeeded. For JSON output, only the diagnostics are collected.
-  public static EditDiff fetch(CommandSession session, Committed committed) throws InterruptedException {
+  public static EditDiff fetch(CommandSession session, Committed committed)
+      throws InterruptedException {
     if (committed.getRepeated()) {
       return NONE;
     }
@@ -53,8 +54,8 @@ public final class EditDiff {
     return session.isJson() ? NONE : new EditDiff(zones);
   }
 
-  private static Optional<ZoneDiff> tryFetch(CommandSession session, Committed committed, ZoneSerial zone)
-      throws InterruptedException {
+  private static Optional<ZoneDiff> tryFetch(
+      CommandSession session, Committed committed, ZoneSerial zone) throws InterruptedException {
     var request =
         DiffRequest.newBuilder()
             .setOrigin(zone.getOrigin())
@@ -82,7 +83,7 @@ public final class EditDiff {
 
   private static void printLines(CommandSession session, String origin, List<String> lines) {
     var err = session.terminal().err();
-    var changed = lines.stream().filter(line -> !isSoa(line)).toList();
+    var changed = lines.stream().filter(line -> !SerialChange.isSoa(line)).toList();
     // Every edit changes the SOA record, so show the SOA record only if nothing else changed.
     var shown = changed.isEmpty() ? lines : changed;
     shown.stream().limit(LINES_MAX).map(session.colours()::ofDiff).forEach(err::println);
@@ -91,7 +92,7 @@ public final class EditDiff {
           "... and %s; to see all of them: swarmctl zone diff %s%n",
           Plural.of(shown.size() - LINES_MAX, "more line"), ShellCommand.word(origin));
     }
-    }
+  }
 
   void printWarnings(CommandSession session) {
     zones.forEach(zone -> session.warn(zone.summary().getWarningsList(), ""));
@@ -108,11 +109,5 @@ public final class EditDiff {
         session.terminal().err().println("to undo: " + command);
       }
     }
-  }
-
-  private static boolean isSoa(String line) {
-    return ExportedRecord.of(line.substring(1))
-        .filter(record -> record.type().equals("SOA"))
-        .isPresent();
   }
 }

@@ -59,18 +59,16 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
       throws InterruptedException {
     var summary = PlanSummary.getDefaultInstance();
     var lines = new ArrayList<String>();
-    for (PlanPiece piece = pieces.next(); piece != null; piece = pieces.next()) {
+    PlanPiece next = pieces.next();
+    while (next != null) {
+      var piece = next;
+      next = pieces.next();
       switch (piece.getPieceCase()) {
         case SUMMARY -> {
           var ofZone = piece.getSummary();
           summary = summary.getOrigin().isEmpty() ? ofZone : combined(summary, ofZone);
-          if (ofZone.hasReverted()) {
-            session.print(revertedLine(ofZone.getReverted()));
-          }
-          session.print(summaryLine(ofZone));
-          session.cluster().diagnostics().addFrom(ofZone);
-          session.warn(ofZone.getWarning());
-          session.warn(ofZone.getWarningsList(), file);
+          // The diff begins at the apex, so its first piece has the SOA record.
+          printSummary(session, ofZone, next == null ? "" : next.getLines(), file);
         }
         case LINES -> add(session, piece.getLines(), lines);
         case REFUSED -> {
@@ -90,6 +88,17 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
     }
     new EffectOutput(summary.getEffects()).print(session);
     return new ZoneChangePlan(summary, null, lines);
+  }
+
+  private static void printSummary(
+      CommandSession session, PlanSummary summary, String firstLines, String file) {
+    if (summary.hasReverted()) {
+      session.print(revertedLine(summary.getReverted()));
+    }
+    session.print(summaryLine(summary, firstLines));
+    session.cluster().diagnostics().addFrom(summary);
+    session.warn(summary.getWarning());
+    session.warn(summary.getWarningsList(), file);
   }
 
   /// Adds the counts, the warnings and the effects of a further zone to the summary of the first.
@@ -128,7 +137,11 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
       text.lines().limit(LINES_MAX - lines.size()).forEach(lines::add);
     } else {
       var colours = session.colours();
-      text.lines().map(colours::ofDiff).forEach(session.terminal().out()::println);
+      var shown = new ArrayList<>(text.lines().toList());
+      if (session.terminal().isTerminal()) {
+        shown.removeAll(SerialChange.linesIn(shown)); // The summary has both serials.
+      }
+      shown.stream().map(colours::ofDiff).forEach(session.terminal().out()::println);
     }
   }
 
@@ -140,18 +153,20 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
         change.getComment().isEmpty() ? line : line + " (" + change.getComment() + ")");
   }
 
-  private static String summaryLine(PlanSummary summary) {
+  /// The counts omit the SOA record if only its serial changes, like those of the web page.
+  static String summaryLine(PlanSummary summary, String firstLines) {
     if (unchanged(summary) && !summary.getFromBase()) {
       return summary.getOrigin()
           + " no changes"
           + (summary.getContradictedRrsets() > 0 ? ", but dynamic RRsets differ from the file" : "")
           + (summary.getDeferredRrsets() > 0 ? ", but timed changes defer a part of the file" : "");
     }
+    int serial = summary.getZoneIsNew() ? 0 : SerialChange.linesIn(firstLines.lines().toList()).size() / 2;
     String counts =
         ": "
-            + Plural.of(summary.getRecordsAdded(), "record")
+            + Plural.of(summary.getRecordsAdded() - serial, "record")
             + " added, "
-            + grouped(summary.getRecordsRemoved())
+            + grouped(summary.getRecordsRemoved() - serial)
             + " removed";
     if (summary.getFromBase()) {
       return summary.getOrigin() + " compared with its base zone" + counts;

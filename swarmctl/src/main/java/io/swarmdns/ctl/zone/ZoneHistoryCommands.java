@@ -333,12 +333,18 @@ final class ZoneHistoryCommands {
                     entry.getCreated() ? null : Integer.toUnsignedLong(entry.getSerialBefore()))
             .with("TIME", "time", entry -> Cells.time(entry.getTimeMillis()))
             .with("AUTHOR", "author", HistoryEntry::getAuthor)
-            .with("RRSETS", "rrsets_changed", HistoryEntry::getRrsetsChanged)
+            .withText("RRSETS", HistoryColumns::rrsets)
+            .withJson("rrsets_changed", HistoryEntry::getRrsetsChanged)
             .with("ACTION", "what", HistoryColumns::action)
             .with("COMMENT", "comment", entry -> Cells.orNull(entry.getComment()))
             .withDetail("REQUEST ID", "request_id", entry -> Cells.hex(entry.getRequestId()));
 
     private HistoryColumns() {}
+
+    /// Omits the serial and the signer's records. An older node reports only the total.
+    private static int rrsets(HistoryEntry entry) {
+      return entry.hasRrsetsAuthored() ? entry.getRrsetsAuthored() : entry.getRrsetsChanged();
+    }
 
     private static String action(HistoryEntry entry) {
       if (entry.getDeleted()) {

@@ -9,6 +9,27 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ZoneChangePlanTest {
+  private static String summaryWithNewSoa(String soa) {
+    var summary = PlanSummary.newBuilder().setOrigin("a.").setFromSerial(1).setToSerial(2);
+    return ZoneChangePlan.summaryLine(
+        summary.setRecordsAdded(2).setRecordsRemoved(1).build(),
+        "-a. 60 IN SOA ns. me. 1 7 7 7 7\n" + soa + "\n+www.a. 60 IN A 192.0.2.1\n");
+  }
+
+  @Test
+  void theSerialIsNotCountedAsARecord() {
+    assertEquals(
+        "a. serial 1 -> 2: 1 record added, 0 removed",
+        summaryWithNewSoa("+a. 60 IN SOA ns. me. 2 7 7 7 7"));
+  }
+
+  @Test
+  void anotherChangeOfTheSoaRecordIsCounted() {
+    var counted = "a. serial 1 -> 2: 2 records added, 1 removed";
+    assertEquals(counted, summaryWithNewSoa("+a. 60 IN SOA ns. you. 2 7 7 7 7"));
+    assertEquals(counted, summaryWithNewSoa("+a. 99 IN SOA ns. me. 2 7 7 7 7"));
+  }
+
   @Test
   void everyZoneOfAPlanCountsForItsResult() {
     var refused = PlanSummary.newBuilder().setOrigin("a.test.").setRecordsRemoved(2);
