@@ -161,7 +161,8 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
           + (summary.getContradictedRrsets() > 0 ? ", but dynamic RRsets differ from the file" : "")
           + (summary.getDeferredRrsets() > 0 ? ", but timed changes defer a part of the file" : "");
     }
-    int serial = summary.getZoneIsNew() ? 0 : SerialChange.linesIn(firstLines.lines().toList()).size() / 2;
+    int serial =
+        summary.getZoneIsNew() ? 0 : SerialChange.linesIn(firstLines.lines().toList()).size() / 2;
     String counts =
         ": "
             + Plural.of(summary.getRecordsAdded() - serial, "record")
@@ -173,7 +174,7 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
     }
     long to = Integer.toUnsignedLong(summary.getToSerial());
     if (!summary.getZoneIsNew() && to == 0) {
-      return "%s is deleted, along with its %s"
+      return "%s would be deleted, along with its %s"
           .formatted(summary.getOrigin(), Plural.of(summary.getRecordsRemoved(), "record"));
     }
     return summary.getZoneIsNew()
