@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.admin.rpc.SettingsChanges;
+import io.swarmdns.authority.dnssec.keys.ZoneKeys;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
@@ -152,6 +153,15 @@ class PendingStepsTest {
     var _ = node.admin().confirmDelegation(ZoneRequest.newBuilder().setOrigin(CHILD).build());
     assertEquals(List.of(), pending(status()));
     assertEquals(List.of(), listed());
+  }
+
+  @Test
+  void olderKeysAreMentionedOnlyIfTheParentMayHaveTheirDsRecords() throws Exception {
+    createAwaitingDs(CHILD);
+    assertTrue(signing(CHILD).getNext().endsWith("at your registrar"), signing(CHILD).getNext());
+
+    change(CHILD, keys -> keys.addParentKeys(ZoneKeys.tag(keys.getKeys(0)) ^ 1));
+    assertNext("and remove those of older keys");
   }
 
   @Test

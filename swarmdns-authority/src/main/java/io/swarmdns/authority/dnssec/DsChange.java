@@ -15,7 +15,9 @@ public record DsChange(Kind kind, int keyTag) {
   public enum Kind {
     /// The key will need a DS record later.
     UPCOMING,
+    /// The zone has no other key for which the parent may have a DS record.
     ADD,
+    REPLACE,
     REMOVE_OLD,
     REMOVE_ALL
   }
@@ -31,7 +33,7 @@ public record DsChange(Kind kind, int keyTag) {
     for (var key : zone.getKeysList()) {
       var change = ofKey(zone, key);
       // A key keeps its state for a moment after its DS record has been confirmed.
-      if (change.isPresent() && !(change.get().kind == Kind.ADD && hasDs(zone, key))) {
+      if (change.isPresent() && !(change.get().addsRecord() && hasDs(zone, key))) {
         return change;
       }
     }
@@ -46,11 +48,25 @@ public record DsChange(Kind kind, int keyTag) {
   static Optional<DsChange> ofKey(SignedZone zone, SigningKey key) {
     var stage = key.getEntry().getStage();
     if (stage == Stage.WANTED) {
-      return Optional.of(new DsChange(Kind.ADD, ZoneKeys.tag(key)));
+      return Optional.of(
+          new DsChange(mayHaveOtherDs(zone, key) ? Kind.REPLACE : Kind.ADD, ZoneKeys.tag(key)));
     }
     return stage == Stage.REPLACED && hasActiveDs(zone) && hasDs(zone, key)
         ? Optional.of(new DsChange(Kind.REMOVE_OLD, ZoneKeys.tag(key)))
         : Optional.empty();
+  }
+
+  public boolean addsRecord() {
+    return kind == Kind.ADD || kind == Kind.REPLACE;
+  }
+
+  private static boolean mayHaveOtherDs(SignedZone zone, SigningKey key) {
+    boolean hasOtherKsk =
+        zone.getKeysList().stream()
+            .anyMatch(other ->
+                !other.equals(key) && other.getEntry().getStage() != Stage.STAGE_UNSPECIFIED);
+    return hasOtherKsk
+        || zone.getParentKeysList().stream().anyMatch(tag -> tag != ZoneKeys.tag(key));
   }
 
   private static boolean hasDs(SignedZone zone, SigningKey key) {
@@ -70,7 +86,8 @@ public record DsChange(Kind kind, int keyTag) {
   public String instruction(String place) {
     return switch (kind) {
       case UPCOMING -> "key " + keyTag + " will be ready for a DS record" + place;
-      case ADD ->
+      case ADD -> "waiting for the parent zone: add the DS record for key " + keyTag + place;
+      case REPLACE ->
           "waiting for the parent zone: add the DS record for key %d%s, and remove those of older keys"
               .formatted(keyTag, place);
       case REMOVE_OLD ->

@@ -329,6 +329,7 @@ class KeyRolloverTest {
     assertEquals(0, nextStep().atMillis());
     int next = ZoneKeys.tag(zone.getKeys(1));
     assertTrue(nextStep().text().contains("add the DS record for key " + next), nextStep().text());
+    assertTrue(nextStep().text().endsWith("remove those of older keys"), nextStep().text());
     publishDs();
     int former = ZoneKeys.tag(zone.getKeys(0));
     assertEquals("key " + former + " will be removed", nextStep().text());

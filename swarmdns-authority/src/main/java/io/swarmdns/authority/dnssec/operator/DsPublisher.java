@@ -33,7 +33,7 @@ sealed interface DsPublisher {
     }
     var parent = ZoneId.parse(delegation.get().getParent());
     var endangered = delegation.get().getChild().getEndangeredList();
-    if (change.kind() == DsChange.Kind.ADD && !endangered.isEmpty()) {
+    if (change.addsRecord() && !endangered.isEmpty()) {
       return new Withheld(parent, endangered);
     }
     return delegations.maintainsDs(zone)

@@ -97,7 +97,6 @@ public record PendingSteps(Settings cluster, Instant now) {
     if (publisher instanceof DsPublisher.Withheld) {
       return Optional.of(PendingKind.WITHHELD_DS);
     }
-    return Optional.of(
-        change.kind() == DsChange.Kind.ADD ? PendingKind.ADD_DS : PendingKind.REMOVE_DS);
+    return Optional.of(change.addsRecord() ? PendingKind.ADD_DS : PendingKind.REMOVE_DS);
   }
 }
