@@ -145,10 +145,7 @@ public record KnownDs(ZoneId id, SignedZone zone) {
           problem(
               "validating resolvers reject %s, because %s match no key that signs its DNSKEY RRset"
                   .formatted(id, text()),
-              Remedy.clause(
-                  "replace them at your registrar with the output of ",
-                  showDs,
-                  ", or remove them")));
+              Remedy.clause("replace them with the output of ", showDs, ", or remove them")));
     }
     for (int tag : zone.getParentKeysList()) {
       if (tag >= NO_MATCH) {
