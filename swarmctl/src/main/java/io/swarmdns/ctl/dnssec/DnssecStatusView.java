@@ -53,7 +53,7 @@ public final class DnssecStatusView {
                       ? null
                       : List.copyOf(zone.getForeignServersList()))
           .withDetail(
-              "DS FOR PARENT",
+              "DS RECORDS",
               "delegation",
               zone -> zone.getDelegationCount() == 0 ? null : List.copyOf(zone.getDelegationList()))
           .withDetail("SERVED KEYS", "servers", DnssecStatusView::servers)
