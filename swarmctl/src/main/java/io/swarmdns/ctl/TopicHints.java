@@ -16,8 +16,8 @@ final class TopicHints {
       """
       ttls?|minimum
         to change the TTL of one RRset: swarmctl record set ZONE NAME TYPE --ttl TTL
-        to change the TTLs of all existing records: swarmctl zone set ZONE --ttl TTL
-        to change the negative and default TTL: swarmctl zone set ZONE --negative-ttl TTL
+        to change the TTLs of all existing records, and the default TTL: swarmctl zone set ZONE --ttl TTL
+        to change the negative TTL: swarmctl zone set ZONE --negative-ttl TTL
       serial|bump|touch
         every change raises the serial; to see it: swarmctl zone show ZONE
         to set it yourself: swarmctl zone edit ZONE

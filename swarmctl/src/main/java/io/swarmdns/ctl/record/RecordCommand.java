@@ -173,7 +173,7 @@ public final class RecordCommand extends CommandGroup {
         converter = TtlConverter.class,
         description =
             "TTL in seconds, or with a unit, such as 5m. Default: the TTL of the"
-                + " existing RRset, or else the lower of the SOA record's TTL and MINIMUM field.")
+                + " existing RRset, or else the TTL of the zone's SOA record.")
     private @Nullable Integer ttlSeconds;
 
     @Override

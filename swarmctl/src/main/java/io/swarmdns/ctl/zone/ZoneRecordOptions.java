@@ -28,7 +28,7 @@ final class ZoneRecordOptions {
       paramLabel = "TTL",
       converter = TtlConverter.class,
       description =
-          "Set the TTL of negative answers (SOA MINIMUM), which is also the default TTL of new records.")
+          "Set the TTL of negative answers (SOA MINIMUM). A lower TTL of the SOA record is raised to it.")
   private @Nullable Integer negativeTtlSeconds;
 
   @Option(
