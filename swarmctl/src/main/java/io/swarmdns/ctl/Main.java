@@ -23,6 +23,7 @@ import io.swarmdns.ctl.node.ClockCommand;
 import io.swarmdns.ctl.node.NodeCommand;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Printable;
+import io.swarmdns.ctl.output.Terminal;
 import io.swarmdns.ctl.record.RecordCommand;
 import io.swarmdns.ctl.secondary.SecondaryCommand;
 import io.swarmdns.ctl.stats.StatsCommand;
@@ -89,6 +90,11 @@ import picocli.CommandLine.Mixin;
       "For help on a command, run: swarmctl COMMAND --help"
     })
 public final class Main extends CommandGroup implements RootCommand {
+  /// picocli rejects a smaller width.
+  private static final int HELP_WIDTH_MIN = 55;
+
+  private static final int HELP_WIDTH_MAX = 100;
+
   private final ProcessContext context;
   @Mixin private ConnectionOptions connection = new ConnectionOptions();
   @Mixin private OutputOptions output = new OutputOptions();
@@ -160,16 +166,25 @@ public final class Main extends CommandGroup implements RootCommand {
     CommandOverview.install(root);
     return root.setOut(context.terminal().out())
         .setErr(context.terminal().err())
-        .setUsageHelpWidth(100)
+        .setUsageHelpWidth(helpWidth(context.terminal()))
         .setExpandAtFiles(false) // "@" means the zone apex, and never introduces an argument file
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
-        .setExecutionStrategy(CommandGroup::execute)
+        .setExecutionStrategy(parsed -> {
+          CommandHelp.arrangeIfRequested(parsed);
+          return CommandGroup.execute(parsed);
+        })
         .setParameterExceptionHandler((e, args) ->
             // The intended command may be missing from the partial tree, so parse again with the
             // full tree.
             isPart ? commandLine(context, List.of()).execute(args) : UsageErrors.report(e, args))
         .setExecutionExceptionHandler((e, commandLine, result) -> handleFailure(e, commandLine));
+  }
+
+  private static int helpWidth(Terminal terminal) {
+    return terminal.isTerminal()
+        ? Math.clamp(terminal.columns(), HELP_WIDTH_MIN, HELP_WIDTH_MAX)
+        : HELP_WIDTH_MAX;
   }
 
   @Override

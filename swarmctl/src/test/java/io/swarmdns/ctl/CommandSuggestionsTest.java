@@ -103,7 +103,8 @@ class CommandSuggestionsTest {
       var ran = new Cli(directory).run((command + " --help").split(" ", -1));
       // In "grant transfer" and similar commands, the second word is an argument, not a subcommand.
       var name = command.replaceFirst("^grant .*", "grant");
-      assertTrue(ran.out().startsWith("Usage: swarmctl " + name + " "), command + ran.err());
+      var help = ran.out().replace('\n', ' ');
+      assertTrue(help.startsWith("Usage: swarmctl " + name + " "), command + ran.err());
     }
   }
 

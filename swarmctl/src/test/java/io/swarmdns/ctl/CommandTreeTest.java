@@ -1,6 +1,7 @@
 package io.swarmdns.ctl;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.ctl.command.CommandGroup;
@@ -53,7 +54,28 @@ class CommandTreeTest {
     var ran = new Cli(directory).run("zone", "unsign", "--help", "--server", "no-port");
 
     assertEquals(0, ran.code());
-    assertTrue(ran.out().startsWith("Usage: swarmctl zone unsign [-hV]"), ran.out());
+    assertTrue(ran.out().startsWith("Usage: swarmctl zone unsign "), ran.out());
+  }
+
+  @Test
+  void theHelpOfEveryCommandNamesItsOptionsAndAbridgesThoseOfTheProgram() {
+    tree().getSubcommands().values().stream().distinct().forEach(this::assertHelp);
+  }
+
+  private void assertHelp(CommandLine command) {
+    var spec = command.getCommandSpec();
+    var words = spec.qualifiedName().substring("swarmctl ".length()) + " --help";
+    var help = new Cli(directory).terminal(40, false).run(words.split(" ", -1)).out();
+    assertTrue(help.contains("\nConnection and output options"), help);
+    assertFalse(help.contains("--socket=PATH"), help);
+    for (var option : spec.options()) {
+      if (!option.inherited() && !option.hidden() && !option.usageHelp() && !option.versionHelp()) {
+        assertTrue(
+            help.replace("[no-]", "").contains(option.longestName()),
+            option + " is missing in " + help);
+      }
+    }
+    command.getSubcommands().values().stream().distinct().forEach(this::assertHelp);
   }
 
   @Test
