@@ -159,6 +159,8 @@ public final class SecondaryCommand extends CommandGroup {
             + " use swarmctl grant transfer for that. Adding the same"
             + " address again replaces its TSIG keys and zones, unless you use --append.",
         "",
+        "To print the configuration for the secondary server, run swarmctl zone show ZONE --peer PROGRAM.",
+        "",
         "Without --view, the server is notified only of zones in the default view. A private zone"
             + " is announced only if --zone names exactly that zone or --include-private is given."
             + " A server that has views itself needs a different key for each view.",
@@ -226,6 +228,7 @@ public final class SecondaryCommand extends CommandGroup {
           "NOTIFY will be sent to "
               + server.text()
               + " when a zone changes; see swarmctl secondary list");
+      session.print("to print the server's configuration: swarmctl zone show ZONE --peer bind");
       return ExitCode.DONE;
     }
   }
