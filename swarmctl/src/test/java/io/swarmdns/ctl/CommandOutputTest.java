@@ -1,10 +1,10 @@
 package io.swarmdns.ctl;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import io.swarmdns.proto.ClusterProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.proto.ClusterProblem;
 import io.swarmdns.proto.FailureTolerance;
 import io.swarmdns.proto.FailureTolerance.Verdict;
 import io.swarmdns.proto.NodeMetadata;
@@ -165,7 +165,10 @@ class CommandOutputTest {
         .setRemedy("Free some space");
     cluster.status = status.build();
     assertEquals(
-        List.of("", "critical  at ns1 since 2026-09-21T14:13:20Z: the disk is full. Free some space", ""),
+        List.of(
+            "",
+            "critical  at ns1 since 2026-09-21T14:13:20Z: the disk is full. Free some space",
+            ""),
         cli.run("status").out().lines().toList().subList(2, 5));
   }
 
@@ -201,7 +204,8 @@ class CommandOutputTest {
   void statusShowsWhetherAnyOneNodeMayFail() {
     assertTolerance(Verdict.TOLERANT, "", "Any one node may fail.", "true");
     assertTolerance(Verdict.NOT_TOLERANT, "why", "Not every node may fail: why.", "false");
-    assertTolerance(Verdict.UNKNOWN, "why", "It is unknown whether any one node may fail: why.", "null");
+    assertTolerance(
+        Verdict.UNKNOWN, "why", "It is unknown whether any one node may fail: why.", "null");
   }
 
   private void assertTolerance(Verdict verdict, String reason, String line, String field) {
@@ -263,6 +267,14 @@ class CommandOutputTest {
         cli.run("zone", "list", "org", "-o", "json").out());
     assertEquals("no zones\n", cli.run("zone", "list", "nothing-like-it").out());
     assertEquals("{\"zones\":[]}\n", cli.run("zone", "list", "nothing", "-o", "json").out());
+  }
+
+  @Test
+  void onlyJsonCountsTheRecordsOfTheSigner() {
+    cli.run("zone", "list");
+    assertTrue(cluster.listings.getLast().getWithoutDnssec());
+    cli.run("zone", "list", "-o", "json");
+    assertFalse(cluster.listings.getLast().getWithoutDnssec());
   }
 
   @Test

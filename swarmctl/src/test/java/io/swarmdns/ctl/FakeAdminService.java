@@ -64,6 +64,7 @@ import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -82,6 +83,7 @@ final class FakeAdminService extends AdminGrpc.AdminImplBase {
   final NavigableMap<String, Zone> deleted = new TreeMap<>();
 
   final Map<ByteString, EditProgress> done = new ConcurrentHashMap<>();
+  final List<ListZonesRequest> listings = new CopyOnWriteArrayList<>();
   final List<MoveZoneRequest> moves = new ArrayList<>();
   final List<AuditRequest> audits = new ArrayList<>();
   final List<Changeset> changesets = new ArrayList<>();
@@ -180,6 +182,7 @@ final class FakeAdminService extends AdminGrpc.AdminImplBase {
   @Override
   public void listZones(ListZonesRequest request, StreamObserver<ListZonesReply> to) {
     calls.incrementAndGet();
+    listings.add(request);
     int size = request.getPageSize() == 0 ? 1000 : request.getPageSize();
     var reply = ListZonesReply.newBuilder();
     for (var zone : zones.tailMap(request.getAfter(), false).entrySet()) {

@@ -5,7 +5,9 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +24,7 @@ public final class Columns<T> {
     EVERYWHERE,
     NOT_IN_TABLES,
     IN_TABLES,
+    IN_DETAILS,
     IN_TEXT,
     IN_JSON
   }
@@ -58,6 +61,11 @@ public final class Columns<T> {
   /// another column.
   public Columns<T> withTableOnly(String title, Function<T, @Nullable Object> value) {
     return plus(new Column<>(title, "", value, Visibility.IN_TABLES));
+  }
+
+  /// Returns a copy with an additional column that appears only in the detail view.
+  public Columns<T> withDetailOnly(String title, Function<T, @Nullable Object> value) {
+    return plus(new Column<>(title, "", value, Visibility.IN_DETAILS));
   }
 
   /// Returns a copy with an additional column that appears in tables and in the detail view, but
@@ -110,21 +118,20 @@ public final class Columns<T> {
   }
 
   private Stream<Column<T>> inTable() {
-    return without(Visibility.NOT_IN_TABLES, Visibility.IN_JSON);
+    return without(EnumSet.of(Visibility.NOT_IN_TABLES, Visibility.IN_DETAILS, Visibility.IN_JSON));
   }
 
   private List<Column<T>> inDetails() {
-    return without(Visibility.IN_TABLES, Visibility.IN_JSON).toList();
+    return without(EnumSet.of(Visibility.IN_TABLES, Visibility.IN_JSON)).toList();
   }
 
-  private Stream<Column<T>> without(Visibility first, Visibility second) {
-    return columns.stream()
-        .filter(column -> column.visibility() != first && column.visibility() != second);
+  private Stream<Column<T>> without(Set<Visibility> hidden) {
+    return columns.stream().filter(column -> !hidden.contains(column.visibility()));
   }
 
   /// Writes the fields of an item into a JSON object that the caller has opened.
   public void fields(JsonOutput json, T item) {
-    without(Visibility.IN_TABLES, Visibility.IN_TEXT)
+    without(EnumSet.of(Visibility.IN_TABLES, Visibility.IN_DETAILS, Visibility.IN_TEXT))
         .forEach(column -> json.field(column.key(), column.value().apply(item)));
   }
 

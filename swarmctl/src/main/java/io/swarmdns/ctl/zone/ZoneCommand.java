@@ -234,6 +234,8 @@ public final class ZoneCommand extends CommandGroup {
       description = "Lists the zones of all views, or of one view, in canonical order.",
       footer = {
         "",
+        "RECORDS omits the DNSSEC records that a signer generates. The JSON output includes them.",
+        "",
         "Examples:",
         "  swarmctl zone list",
         "  swarmctl zone list --deleted",
@@ -314,6 +316,7 @@ public final class ZoneCommand extends CommandGroup {
           ListZonesRequest.newBuilder()
               .setPageSize(pageSize)
               .setContains(contains)
+              .setWithoutDnssec(!session.isJson())
               .setPending(pending);
       if (view.isGiven()) {
         request.setView(view.name());
@@ -404,7 +407,13 @@ public final class ZoneCommand extends CommandGroup {
                 "SERIAL",
                 "serial",
                 zone -> ifAvailable(zone, Integer.toUnsignedLong(zone.getSerial())))
-            .with("RECORDS", "records", zone -> ifAvailable(zone, zone.getRecords()))
+            .withTableOnly("RECORDS", zone -> ifAvailable(zone, zone.getRecords()))
+            .withDetailOnly(
+                "RECORDS",
+                zone ->
+                    ifAvailable(
+                        zone, zone.getRecords() + (zone.getIsSigned() ? " including DNSSEC" : "")))
+            .withJson("records", zone -> ifAvailable(zone, zone.getRecords()))
             .with("SIGNED", "signed", zone -> ifAvailable(zone, zone.getIsSigned()))
             .with("GROUP", "group", zone -> Integer.toUnsignedLong(zone.getGroup()))
             .with("CHANGED", "changed", zone -> Cells.time(zone.getChangedMillis()))
