@@ -3,6 +3,8 @@ package io.swarmdns.ctl;
 import io.swarmdns.ctl.command.ProcessContext;
 import io.swarmdns.ctl.output.Terminal;
 import java.io.BufferedReader;
+import java.io.BufferedWriter;
+import java.io.PrintWriter;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -61,18 +63,27 @@ final class Cli {
   Run run(String... args) {
     var out = new StringWriter();
     var err = new StringWriter();
-    var terminal =
-        new Terminal(
-            Terminal.writer(out, false),
-            Terminal.writer(err, false),
-            new BufferedReader(new StringReader(typed)),
-            columns,
-            colour,
-            isInteractive);
+    int code = run(Terminal.writer(out, false), Terminal.writer(err, false), args);
+    return new Run(code, out.toString(), err.toString());
+  }
+
+  /// Returns both streams as a terminal shows them, and the exit code unless it is 0. As in a real
+  /// process, standard output is buffered.
+  String screen(String... args) {
+    var both = new StringWriter();
+    int code =
+        run(Terminal.writer(new BufferedWriter(both), false), Terminal.writer(both, true), args);
+    var withoutProgress = both.toString().replaceAll("\r[^\r]*\r", "");
+    var withEcho = withoutProgress.replace("[y/N] ", "[y/N] " + typed);
+    return withEcho + (code == 0 ? "" : "[exit code " + code + "]\n");
+  }
+
+  private int run(PrintWriter out, PrintWriter err, String... args) {
+    var in = new BufferedReader(new StringReader(typed));
+    var terminal = new Terminal(out, err, in, columns, colour, isInteractive);
     var context = new ProcessContext(terminal, environment, home, home, home);
     var all = new ArrayList<>(List.of(args));
     all.addAll(connection);
-    int code = Main.run(context, all.toArray(new String[0]));
-    return new Run(code, out.toString(), err.toString());
+    return Main.run(context, all.toArray(new String[0]));
   }
 }
