@@ -116,7 +116,7 @@ test("a key that may manage the cluster sees and revokes the unused join tokens"
 test("the cluster view leads to the production checklist", async () => {
   await visit("swarm");
   await page.getByRole("link", { name: "Production checklist" }).click();
-  await page.getByRole("heading", { name: "The root key is stored offline" }).waitFor();
+  await page.getByRole("heading", { name: "Root key" }).waitFor();
   await look("checklist");
 });
 

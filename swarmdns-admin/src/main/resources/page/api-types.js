@@ -8,6 +8,9 @@
  * @property {number} serial
  * @property {number} records
  * @property {boolean} awaited whether a secondary zone waits for its first transfer
+ * @property {number} group
+ * @property {boolean} unreachable whether no node of the zone's placement group responds
+ * @property {string} failure the cause of a secondary zone's last failed refresh
  * @property {string} changed_millis
  * @property {string} changed_by
  * @property {boolean} private

@@ -101,7 +101,8 @@ async function recentInCluster(mark) {
 }
 
 /** @returns {Promise<Zone[] | undefined>} nothing if the user has too many zones */
-export const lastChangedZones = async () => (await ownZones())?.toSorted((a, b) => b.changed_millis - a.changed_millis);
+export const lastChangedZones = async () =>
+  (await ownZones())?.toSorted((a, b) => Number(b.changed_millis) - Number(a.changed_millis));
 
 async function recentInOwnZones() {
   const zones = await lastChangedZones();

@@ -8,10 +8,7 @@ import { bare, sentence, splitZone, when } from "./words.js";
 
 /** @import { Diagnostic, Zone } from "./api-types.js" */
 /** @import { Redraw } from "./controls.js" */
-
-/** @typedef {{ tag: number, algorithm: string, zone: string, entry: string, created_millis: string }} Key */
-/** @typedef {{ keys: Key[], manual: boolean, ending: boolean, parent: string, ds_maintained: boolean,
- *   warnings: string[] }} Signing */
+/** @import { Key, Signing } from "./signing-steps.js" */
 
 /** @type {Record<string, string | undefined>} */
 const STATES = {
