@@ -1,18 +1,14 @@
 package io.swarmdns.ctl.swarm;
 
+import io.swarmdns.ctl.edit.ExportedRecord;
 import io.swarmdns.zone.name.DomainName;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /// Condenses the lines of a zone diff into one phrase per RRset. The SOA record is omitted.
 final class DiffSummary {
-  private static final Pattern RECORD =
-      Pattern.compile(
-          "(?<sign>[-+])\\s*(?<owner>\\S+)\\s+(?<ttl>\\d+)\\s+(?:IN\\s+)?(?<type>\\S+)\\s+(?<data>.*)");
-
   /// Longer data, such as a key or an ACME challenge, is omitted.
   private static final int DATA_LENGTH_MAX = 40;
 
@@ -34,13 +30,13 @@ final class DiffSummary {
   static List<String> of(List<String> lines, DomainName origin) {
     var changes = new LinkedHashMap<String, Change>();
     for (String line : lines) {
-      var record = RECORD.matcher(line);
-      if (record.matches() && !record.group("type").equals("SOA")) {
-        String rrset = relative(record.group("owner"), origin) + " " + record.group("type");
+      var record = ExportedRecord.of(line.substring(1)).orElse(null);
+      if (record != null && !record.type().equals("SOA")) {
+        String rrset = relative(record.name(), origin) + " " + record.type();
         var change = changes.computeIfAbsent(rrset, _ -> new Change(new Records(), new Records()));
-        var side = record.group("sign").equals("-") ? change.removed() : change.added();
-        side.ttls().add(record.group("ttl"));
-        side.data().add(record.group("data"));
+        var side = line.startsWith("-") ? change.removed() : change.added();
+        side.ttls().add(Long.toString(record.ttlSeconds()));
+        side.data().add(record.data());
       }
     }
     return changes.entrySet().stream()

@@ -3,6 +3,7 @@ package io.swarmdns.admin.model;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.swarmdns.peer.channel.Caller;
 import org.junit.jupiter.api.Test;
 
 /// The records that `swarmctl audit` shows for a change.
@@ -47,6 +48,24 @@ class AuditOutputTest extends TimedChangesFixture {
     String output = ctl(0, "audit");
 
     assertEquals(1, output.lines().filter(line -> line.contains("192.0.2.3")).count(), output);
+  }
+
+  @Test
+  void theRecordsOfAZoneThatWasPrivateNeedAccessToItsHistory() throws Exception {
+    ctl(0, "zone set a.test --private --yes");
+    ctl(0, "record add a.test secret A 10.0.0.1");
+    ctl(0, "record delete a.test secret A");
+    ctl(0, "zone set a.test --public --yes");
+    ctl(0, "record add a.test open A 192.0.2.7");
+    ctl(0, "api-key create team --level reader --zone .");
+    assertMentions(ctl(0, "audit"), "added secret A 10.0.0.1");
+
+    command.caller = new Caller.KeyHolder("team");
+    String output = ctl(0, "audit");
+
+    assertMentions(output, "added open A 192.0.2.7");
+    assertMentions(output, "a.test. edited, serial ");
+    assertFalse(output.contains("secret A"), output);
   }
 
   @Test
