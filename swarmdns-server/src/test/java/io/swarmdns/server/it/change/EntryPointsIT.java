@@ -8,6 +8,7 @@ import io.swarmdns.authority.state.ChangeSources;
 import io.swarmdns.server.it.ApiClient;
 import io.swarmdns.server.it.Operator;
 import io.swarmdns.server.it.TestCluster;
+import io.swarmdns.testkit.time.Poll;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -164,9 +165,10 @@ class EntryPointsIT {
   void allTtlsOfALargeSignedZoneAreSet() throws Exception {
     cli.load("large.test", "$GENERATE 1-12000 h$ A 192.0.2.1\n");
     cli.run("zone sign large.test");
-    Operator.assertHas(
-        api.expect(200, "POST zones/large.test./fields?dry_run {'ttl_seconds':77}"),
-        "zone-replaced");
+    String preview = "POST zones/large.test./fields?dry_run {'ttl_seconds':77}";
+    // The signer blocks changes until shortly after the signed version is served.
+    Poll.until("the signing has ended", () -> !api.send(preview).body().contains("being signed"));
+    Operator.assertHas(api.expect(200, preview), "zone-replaced");
     cli.run("zone set large.test --ttl 77 --wait live --timeout 2m", "may replace the whole zone");
     assertEquals(
         12_002,
