@@ -241,7 +241,7 @@ export async function keys({ again }) {
     h(
       "p.footnote.more",
       "Each node's configuration admits the users of OpenID Connect, so they can sign in again after a revocation. ",
-      "Whoever can use a node's Unix socket has full access.",
+      "Users of a primary node's Unix socket have full access.",
     ),
   ];
 }
