@@ -47,6 +47,7 @@
     <archunit.version>1.5.1</archunit.version>
     <awssdk.version>2.61.7</awssdk.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <errorprone.version>2.54.0</errorprone.version>
     <fastcsv.version>4.4.0</fastcsv.version>
@@ -134,6 +135,31 @@
         <groupId>com.nimbusds</groupId>
         <artifactId>nimbus-jose-jwt</artifactId>
         <version>${nimbus.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.commonmark</groupId>
+        <artifactId>commonmark</artifactId>
+        <version>${commonmark.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.commonmark</groupId>
+        <artifactId>commonmark-ext-gfm-tables</artifactId>
+        <version>${commonmark.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.commonmark</groupId>
+        <artifactId>commonmark-ext-heading-anchor</artifactId>
+        <version>${commonmark.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.mvnpm.at.fontsource</groupId>
+        <artifactId>inter</artifactId>
+        <version>5.2.5</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>fontsource__jetbrains-mono</artifactId>
+        <version>4.5.11</version>
       </dependency>
       <dependency>
         <groupId>com.google.code.gson</groupId>

@@ -87,6 +87,29 @@
       <artifactId>nimbus-jose-jwt</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark-ext-gfm-tables</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark-ext-heading-anchor</artifactId>
+    </dependency>
+    <!-- The build copies a few files of these two font packages into this module's jar. -->
+    <dependency>
+      <groupId>org.mvnpm.at.fontsource</groupId>
+      <artifactId>inter</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>fontsource__jetbrains-mono</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
@@ -114,7 +137,57 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- The node serves the manual, and the files that the manual links to. -->
+      <resource>
+        <directory>..</directory>
+        <targetPath>manual</targetPath>
+        <includes>
+          <include>CHANGELOG.md</include>
+          <include>SECURITY.md</include>
+          <include>docs/**</include>
+          <include>config/**</include>
+          <include>proto/src/main/proto/**</include>
+        </includes>
+      </resource>
+    </resources>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>fonts</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <macrodef name="font">
+                  <attribute name="jar"/>
+                  <sequential>
+                    <unzip src="@{jar}" dest="${project.build.outputDirectory}/page/fonts" overwrite="false">
+                      <patternset includes="**/*-latin*-400-normal.woff2 **/*-latin*-500-normal.woff2
+                                            **/*-latin*-600-normal.woff2 **/LICENSE"/>
+                      <flattenmapper/>
+                    </unzip>
+                    <!-- Sbom.java finds the font's name and version in this file. -->
+                    <unzip src="@{jar}" dest="${project.build.outputDirectory}" overwrite="false">
+                      <patternset includes="META-INF/maven/**/pom.properties"/>
+                    </unzip>
+                  </sequential>
+                </macrodef>
+                <font jar="${org.mvnpm.at.fontsource:inter:jar}"/>
+                <font jar="${org.webjars.npm:fontsource__jetbrains-mono:jar}"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>

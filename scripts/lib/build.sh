@@ -94,7 +94,7 @@ show_progress() {
 is_outdated() {
   local all
   mapfile -t all < <(modules)
-  [ ! -e "$1" ] || [ -n "$(find pom.xml config "${all[@]/%//pom.xml}" "${all[@]/%//src}" \
+  [ ! -e "$1" ] || [ -n "$(find pom.xml config docs "${all[@]/%//pom.xml}" "${all[@]/%//src}" \
     -path '*/src/test' -prune -o -newer "$1" -print -quit)" ]
 }
 

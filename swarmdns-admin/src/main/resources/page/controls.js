@@ -30,6 +30,13 @@ export function dangerSection(...actions) {
 }
 
 /**
+ * Opens a page of the node's own copy of the manual, in a new tab, so that uncommitted changes stay.
+ * @param {string} page such as "backup.md#check"
+ * @param {string} label
+ */
+export const manualLink = (page, label) => h("a.link", { href: `manual/docs/${page}`, target: "_blank" }, label);
+
+/**
  * The content of an empty list.
  * @param {string} purpose
  * @param {string} example

@@ -96,6 +96,7 @@ function showAccount() {
   const name = me.purpose === "SESSION" ? me.created_by : me.name;
   put(
     document.querySelector(".account"),
+    h("a.soft", { href: "manual/", target: "_blank" }, "Manual"),
     h("span.soft.wide", name),
     button("Sign out", signOut, "bare", `Sign out ${name}`),
   );

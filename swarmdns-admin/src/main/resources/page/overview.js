@@ -4,7 +4,7 @@ import { events, get, query, seesAll } from "./api.js";
 import { obstacle } from "./banner.js";
 import { followStatus, nodesOf, routesOf } from "./cluster-state.js";
 import { serviceText, toleranceText, unreachableText } from "./cluster-verdict.js";
-import { repeat } from "./controls.js";
+import { manualLink, repeat } from "./controls.js";
 import { dot, h, heading, update, zoneName } from "./dom.js";
 import { changeSummary } from "./overview-changes.js";
 import { Figures } from "./overview-figures.js";
@@ -18,7 +18,7 @@ import { trouble, troubledZones } from "./zone-troubles.js";
 /** @import { PendingEntry, Problem, Status, Zone } from "./api-types.js" */
 /** @import { Context } from "./controls.js" */
 
-/** @typedef {{ shape: string, subject: unknown, text: string, remedy?: string, href: string }} Item */
+/** @typedef {{ shape: string, subject: unknown, text: string, remedy?: string, manual?: string, href: string }} Item */
 
 const PROBLEMS_LISTED_MAX = 4;
 const OWN_PENDING_MAX = 1_000;
@@ -53,6 +53,7 @@ const clusterItem = (problem) => ({
   subject: problem.title || problem.code,
   text: `${messageOf(problem)}.`,
   remedy: remedyOf(problem),
+  manual: problem.manual,
   href: `#/swarm${query({ problem: problemId(problem) })}`,
 });
 
@@ -121,11 +122,11 @@ class Problems {
       (a, b) => order.indexOf(a.shape) - order.indexOf(b.shape),
     );
     const shown = items.slice(0, PROBLEMS_LISTED_MAX);
-    const row = (/** @type {Item} */ { shape, subject, text, remedy, href }) =>
+    const row = (/** @type {Item} */ { shape, subject, text, remedy, manual, href }) =>
       h(
         "li",
         dot(shape),
-        h("div", h("b", subject), h("p.soft", text, remedy && ` ${remedy}`)),
+        h("div", h("b", subject), h("p.soft", text, remedy && ` ${remedy}`, manual && [" ", manualLink(manual, "Manual")])),
         h("a.button", { href }, "Show"),
       );
     const status = !obstacle.isUnknown && this.#status;

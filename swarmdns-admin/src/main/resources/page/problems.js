@@ -1,6 +1,7 @@
 // The cluster's problems, each with its remedy and a link to the view that it concerns.
 
 import { query } from "./api.js";
+import { manualLink } from "./controls.js";
 import { copyable, h, zoneName } from "./dom.js";
 import { sentence, when, zoneSentence } from "./words.js";
 
@@ -84,8 +85,7 @@ export function problemDetails(problem) {
     h(
       "p.help",
       `First reported ${when(since_millis)}${source}. `,
-      manual && `The manual explains this in docs/${manual}. `,
-      viewLink(problem),
+      h("span.links", viewLink(problem), manual && manualLink(manual, "Read the manual")),
     ),
   );
 }
