@@ -284,6 +284,7 @@ public final class TestNode implements AutoCloseable {
             number -> Optional.ofNullable(groups.get(number)).map(group -> group.context),
             this::remoteGroups,
             this::remoteGroups,
+            this::remoteGroups,
             node -> Optional.ofNullable(gossip.get(node)),
             zoneKeys,
             new ParentZones(

@@ -39,6 +39,7 @@ import java.util.function.IntFunction;
 /// @param holderChannels channels to the control ports of the other live nodes that hold a group
 /// @param holdersInTurn the same channels in the order of the router, for calls that need only one
 ///   holder
+/// @param holdersForChanges like `holdersInTurn`, without the nodes that may not change zones
 /// @param gossip the last known state of a node; empty if no gossip from that node has arrived
 ///   since this node started
 /// @param zoneKeys generates DNSSEC keys
@@ -55,6 +56,7 @@ public record AdminContext(
     IntFunction<Optional<GroupContext>> groups,
     IntFunction<List<Channel>> holderChannels,
     IntFunction<List<Channel>> holdersInTurn,
+    IntFunction<List<Channel>> holdersForChanges,
     Function<String, Optional<GossipNodeState>> gossip,
     ZoneKeyGenerator zoneKeys,
     ParentZones parents,
@@ -111,6 +113,11 @@ public record AdminContext(
 
   public RemoteGroupClient remoteGroups() {
     return new RemoteGroupClient(holderChannels, holdersInTurn, this::clusterSettings);
+  }
+
+  /// Like [#remoteGroups], for calls that a backup node or witness would deny.
+  public RemoteGroupClient remoteGroupsForChanges() {
+    return new RemoteGroupClient(holderChannels, holdersForChanges, this::clusterSettings);
   }
 
   public StatisticsPeers statistics() {

@@ -11,6 +11,7 @@ import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.submit.ZoneLocator;
+import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.EndTimedChangeRequest;
 import io.swarmdns.proto.HistoryRequest;
@@ -102,8 +103,13 @@ public record ZoneRouting(AdminContext context, OperationTable operations, IntPr
         delegate.onMessage(message);
         return;
       }
-      int group = operations.get(call.getMethodDescriptor()).group(context.locator(), message);
-      var nodes = isLocal.test(group) ? List.<Channel>of() : context.remoteGroups().channels(group);
+      var operation = operations.get(call.getMethodDescriptor());
+      int group = operation.group(context.locator(), message);
+      var remote =
+          operation.permission().isGrantedAtRestrictedNode(Caller.current())
+              ? context.remoteGroups()
+              : context.remoteGroupsForChanges();
+      var nodes = isLocal.test(group) ? List.<Channel>of() : remote.channels(group);
       if (nodes.isEmpty()) {
         startLocally(group).onMessage(message);
       } else {

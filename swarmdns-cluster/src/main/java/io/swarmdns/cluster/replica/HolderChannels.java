@@ -2,7 +2,9 @@ package io.swarmdns.cluster.replica;
 
 import io.grpc.Channel;
 import io.grpc.Status;
+import io.swarmdns.authority.leader.NodePermissions;
 import io.swarmdns.authority.placement.GossipGroups;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.gossip.membership.Member;
 import io.swarmdns.peer.channel.GatedCall;
 import io.swarmdns.peer.identity.HostPort;
@@ -22,6 +24,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -31,10 +34,13 @@ import java.util.stream.Collectors;
 /// A call waits until its holder has replied to a scout. If a later holder replies first, the call
 /// fails without having been sent. A holder that was only paused could otherwise apply a change
 /// long after its client has seen the result. Thread-safe.
+///
+/// @param isExcluded tests whether the node with a name must not be called
 public record HolderChannels(
     Supplier<? extends Collection<Member>> members,
     BiFunction<String, HostPort, Channel> channels,
-    PeerRoutes routes) {
+    PeerRoutes routes,
+    Predicate<String> isExcluded) {
   /// The time after which the later holders get scouts too.
   private static final Duration HEAD_START = Duration.ofMillis(200);
 
@@ -44,6 +50,19 @@ public record HolderChannels(
 
   /// If no holder replies within this time, the call is sent anyway.
   private static final long PROBE_MAX_MILLIS = 2_000;
+
+  public HolderChannels(
+      Supplier<? extends Collection<Member>> members,
+      BiFunction<String, HostPort, Channel> channels,
+      PeerRoutes routes) {
+    this(members, channels, routes, _ -> false);
+  }
+
+  /// Omits the backup nodes and witnesses that would reject a change, although they hold its zone.
+  public HolderChannels acceptingChanges(Settings settings) {
+    return new HolderChannels(
+        members, channels, routes, node -> NodePermissions.isRestricted(settings, node));
+  }
 
   /// Returns channels to the peer ports of the holders that have caught up.
   public List<Channel> peerPorts(int group) {
@@ -111,6 +130,7 @@ public record HolderChannels(
   }
 
   private List<Channel> open(Map<String, HostPort> holders, Set<String> outdated) {
+    holders.keySet().removeIf(isExcluded);
     var later = new ArrayList<>(holders.keySet());
     later.retainAll(linked());
     var opened = new ArrayList<Channel>();

@@ -168,7 +168,7 @@ public final class RequestDispatcher implements Relay {
   private static Outcome attempt(Handlers handlers, ClientMessage message, XfrSink sink)
       throws InterruptedException {
     var zone = handlers.local().route(message);
-    var holders = handlers.forwarder().targets(zone);
+    var holders = handlers.forwarder().targets(zone, message);
     if (zone.isPresent() && !holders.isEmpty()) {
       var forwarded =
           handlers.forwarder().forward(zone.get().id(), zone.get().group(), holders, message, sink);

@@ -78,7 +78,9 @@ public final class RequestForwarder {
   /// zone or its copy may be outdated. The list is empty if the request should be handled locally.
   ///
   /// @param route the result of [DnsRequestHandler#route]
-  List<Channel> targets(Optional<Zone> route) {
+  List<Channel> targets(Optional<Zone> route, ClientMessage message) {
+    var candidates =
+        DnsRequest.isUpdate(message.bytes()) ? holders.acceptingChanges(settings.get()) : holders;
     return route
         .filter(zone ->
             zone.held() == null
@@ -86,8 +88,8 @@ public final class RequestForwarder {
                 || zones.outdated().affects(zone.group()))
         .map(zone ->
             zone.held() == null
-                ? holders.forDnsRequest(zone.group())
-                : holders.peerPorts(zone.group()))
+                ? candidates.forDnsRequest(zone.group())
+                : candidates.peerPorts(zone.group()))
         .orElse(List.of());
   }
 

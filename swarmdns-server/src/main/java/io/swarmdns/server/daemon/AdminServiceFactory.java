@@ -80,6 +80,8 @@ final class AdminServiceFactory {
             context.groups(),
             context.peers()::controlChannels,
             context.holders()::controlPorts,
+            group ->
+                context.holders().acceptingChanges(context.state().settings()).controlPorts(group),
             node ->
                 context
                     .peers()

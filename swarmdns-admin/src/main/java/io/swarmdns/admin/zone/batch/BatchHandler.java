@@ -184,7 +184,7 @@ public final class BatchHandler {
 
   private List<BatchResult> forward(int group, List<BatchItem> part) {
     return context
-        .remoteGroups()
+        .remoteGroupsForChanges()
         .call(
             group,
             admin -> {
