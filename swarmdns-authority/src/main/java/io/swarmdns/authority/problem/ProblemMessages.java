@@ -40,19 +40,27 @@ public final class ProblemMessages {
         .toList();
   }
 
-  /// Returns the problems of several nodes. Reports with the same text become one problem, which
+  /// Returns the problems of several nodes. Reports of the same condition become one problem, which
   /// has the earliest start time.
   public static List<Problem> fromGossip(List<NodeMetadata> nodes) {
-    var byText = new LinkedHashMap<String, Report>();
+    var byCondition = new LinkedHashMap<String, Report>();
     for (var node : nodes) {
       for (var trouble : node.getTroublesList()) {
-        byText.merge(
-            trouble.getText(), new Report(trouble, List.of(node.getName())), Report::merge);
+        byCondition.merge(
+            condition(trouble), new Report(trouble, List.of(node.getName())), Report::merge);
       }
     }
-    return byText.values().stream()
+    return byCondition.values().stream()
         .map(report -> decode(report.trouble(), report.nodes()))
         .toList();
+  }
+
+  /// Each holder of a secondary zone computes its own expiry time, so their texts differ.
+  private static String condition(NodeTrouble trouble) {
+    boolean isAboutPrimaries = trouble.getCode().equals(ProblemKind.PRIMARIES.releasedCode());
+    return isAboutPrimaries && !trouble.getSubject().isEmpty()
+        ? trouble.getCode() + " " + trouble.getSubject()
+        : trouble.getText();
   }
 
   private record Report(NodeTrouble trouble, List<String> nodes) {

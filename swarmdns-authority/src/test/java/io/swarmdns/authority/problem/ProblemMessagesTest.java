@@ -145,4 +145,26 @@ class ProblemMessagesTest {
     assertEquals(List.of("n1", "n3"), problems.getFirst().nodes());
     assertEquals(5, problems.getFirst().sinceMillis());
   }
+
+  @Test
+  void aSecondaryZoneIsReportedOnceAlthoughItsHoldersComputeDifferentExpiryTimes() {
+    var problems =
+        ProblemMessages.fromGossip(
+            List.of(
+                unrefreshed("n1", "a.", "expires at 10:00:01"),
+                unrefreshed("n2", "a.", "expires at 10:00:02"),
+                unrefreshed("n3", "b.", "expires at 10:00:01")));
+
+    assertEquals(
+        List.of(List.of("n1", "n2"), List.of("n3")),
+        problems.stream().map(Problem::nodes).toList());
+  }
+
+  private static NodeMetadata unrefreshed(String node, String zone, String expiry) {
+    var problem = new Problem(ProblemKind.PRIMARIES, zone + " " + expiry).about("zone " + zone);
+    return NodeMetadata.newBuilder()
+        .setName(node)
+        .addTroubles(ProblemMessages.toGossip(problem))
+        .build();
+  }
 }

@@ -196,8 +196,17 @@ public final class NodeWarnings {
                             .map(end ->
                                 (end.isBefore(now) ? "expired at " : "expires at ")
                                     + end.truncatedTo(ChronoUnit.SECONDS))
-                            .orElse("has not been transferred yet"))
+                            .orElse("has not been transferred yet"),
+                    remedyForPrimaries(zone.zone()))
                 .about("zone " + zone.zone()));
+  }
+
+  private static Remedy remedyForPrimaries(ZoneId zone) {
+    return Remedy.of(
+        "Fix the primary server and run ",
+        ShellCommand.of("swarmctl zone refresh", zone),
+        ", or detach the zone from its primary server with ",
+        ShellCommand.of("swarmctl zone release", zone));
   }
 
   public static Optional<Problem> ofSecondaries(SecondarySummary secondaries) {
