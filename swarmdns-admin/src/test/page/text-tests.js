@@ -3,7 +3,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { coverageOf, restorableText } from "../../main/resources/page/backup-periods.js";
-import { serviceText, toleranceText } from "../../main/resources/page/cluster-verdict.js";
 import { startOf } from "../../main/resources/page/traffic-period.js";
 import { moment, problemText, sentence, zoneSentence } from "../../main/resources/page/words.js";
 
@@ -36,21 +35,6 @@ test("the ID of a zone in a view is spelled out, except in data and commands", (
   assert.equal(zoneSentence("a.test..office has no NS records", "a.test."), "a.test in view office has no NS records");
   const unchanged = ['TXT "a.test..b"', "'a.test..b' is invalid", "Use 0..255", "Run: swarmctl zone release a.test..b"];
   for (const text of unchanged) assert.equal(zoneSentence(text, "a.test..office"), text);
-});
-
-test("the headline claims only the service that the status shows", () => {
-  const node = (name, liveness, groups) => ({ liveness, role: "PRIMARY", metadata: { name, groups } });
-  const nodes = [node("n1", "ALIVE_NODE", []), node("n2", "SILENT", [{ group: 1, ready: true }])];
-  const status = { zones: "42", expired_zones: "0", groups_without_leader: [], nodes, problems: [] };
-  const text = (fields, obstacle = {}) => serviceText({ ...status, ...fields }, obstacle);
-  assert.equal(text({}), "All 42 zones are still answered, and can be changed.");
-  assert.equal(text({}, { problem: "Zones cannot be changed" }), "All 42 zones are still answered.");
-  assert.match(text({ problems: [{ code: "key-seal" }] }), /but only unsigned zones can be changed/);
-  assert.match(text({ problems: [{ code: "primaries" }] }), /^All primary zones/);
-  for (const fields of [{ expired_zones: "1" }, { groups_without_leader: [1] }, { problems: [{ code: "no-holder" }] }])
-    assert.equal(text(fields), "Some zones are not answered.");
-  assert.equal(toleranceText({ nodes, failure_tolerance: { verdict: "TOLERANT" } }), "Any one further node may fail.");
-  assert.equal(toleranceText(status), "");
 });
 
 test("a chart starts with the observation, or with earlier queries, but not before the period", () => {

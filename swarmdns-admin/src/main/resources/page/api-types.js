@@ -47,7 +47,7 @@
  *   records: string, nodes: NodeStatus[], trails: Trail[], problems: Problem[],
  *   pending?: { steps: PendingEntry[] }, expired_zones: string, groups_without_leader: number[],
  *   led_groups?: number[],
- *   failure_tolerance?: { verdict: string, reason: string } }} Status
+ *   verdict: { unreachable: string, changes: string, service: string, tolerance: string } }} Status
  */
 
 /**

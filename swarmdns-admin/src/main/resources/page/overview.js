@@ -3,7 +3,6 @@
 import { events, get, query, seesAll } from "./api.js";
 import { obstacle } from "./banner.js";
 import { followStatus, nodesOf, routesOf } from "./cluster-state.js";
-import { serviceText, toleranceText, unreachableText } from "./cluster-verdict.js";
 import { manualLink, repeat } from "./controls.js";
 import { dot, h, heading, update, zoneName } from "./dom.js";
 import { changeSummary } from "./overview-changes.js";
@@ -100,7 +99,7 @@ class Problems {
   #verdict(items) {
     if (obstacle.isUnknown) return [dot("unknown"), "The state of the cluster is unknown"];
     if (obstacle.problem) return [dot("wrong"), obstacle.problem];
-    const unreachable = this.#status && unreachableText(this.#status);
+    const unreachable = this.#status?.verdict.unreachable;
     if (unreachable) return [dot("wrong"), unreachable];
     const urgent = items.filter(({ shape }) => shape !== "unknown");
     if (urgent.length > 0) {
@@ -131,7 +130,7 @@ class Problems {
       );
     const status = !obstacle.isUnknown && this.#status;
     update(this.title, this.#verdict(items));
-    update(this.summary, status && `${serviceText(status, obstacle)} ${toleranceText(status)}`);
+    update(this.summary, status && `${status.verdict.service} ${status.verdict.tolerance}`);
     update(
       this.list,
       items.length > 0 ? h("ul.items", shown.map(row)) : this.#ofZones && h("p.soft", "Nothing needs your attention."),

@@ -3,7 +3,6 @@
 import { get } from "./api.js";
 import { obstacle } from "./banner.js";
 import { followStatus, leadersOf, nodesOf, routesOf, totalRate } from "./cluster-state.js";
-import { changeLimit, toleranceText, unreachableText } from "./cluster-verdict.js";
 import { repeat } from "./controls.js";
 import { button, copyable, dialog, dot, h, heading, news, panel, table, update } from "./dom.js";
 import { otherPages } from "./other-nodes.js";
@@ -95,8 +94,8 @@ function problems({ problems: all }, selected) {
 /** @param {Status} status */
 function verdict(status) {
   if (obstacle.isUnknown) return "The state of the cluster is unknown";
-  const nodes = unreachableText(status) || count(status.nodes.length, "node");
-  return `${nodes}; ${obstacle.problem?.toLowerCase() ?? (changeLimit(status) || "all zones can be changed")}`;
+  const nodes = status.verdict.unreachable || count(status.nodes.length, "node");
+  return `${nodes}; ${(obstacle.problem ?? status.verdict.changes).toLowerCase()}`;
 }
 
 async function secondaryServers() {
@@ -179,7 +178,7 @@ export async function swarm({ parameters, signal }) {
       rate !== undefined && h("span", `${count(rate, "query", "queries")} per second`),
       h("span", count(status.zones, "zone")),
       h("span", `as ${obstacle.isUnknown ? "last " : ""}seen by ${status.asked_node}`),
-      !obstacle.isUnknown && h("span", toleranceText(status)),
+      !obstacle.isUnknown && h("span", status.verdict.tolerance),
     );
     body.classList.toggle("outdated", Boolean(obstacle.isUnknown));
     update(alerts, problems(status, parameters.problem));

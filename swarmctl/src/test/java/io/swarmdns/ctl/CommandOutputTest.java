@@ -98,8 +98,8 @@ class CommandOutputTest {
     assertEquals("", run.err());
     assertEquals(
         """
-        backup-2 has not responded for 65 s. All 2 zones can be changed.
-        It is unknown whether any one node may fail: ns1 runs an earlier version.
+        Zones can be changed.
+        It is unknown whether a node may fail: ns1 runs an earlier version.
 
         warning   backup-2 is silent\\x1b[31m: look at it
 
@@ -180,40 +180,58 @@ class CommandOutputTest {
   }
 
   @Test
-  void statusDoesNotPromiseChangesThatTheLeaderCannotCommit() {
+  void theVerdictOfTheNodeIsShownUnchanged() {
+    var status = status().toBuilder();
+    status.getVerdictBuilder().setUnreachable("One").setService("Two.").setTolerance("Three.");
+    cluster.status = status.build();
+    assertVerdict("One. Two.", "false");
+    assertEquals("Three.", cli.run("status").out().lines().toList().get(1));
+  }
+
+  @Test
+  void anOlderNodeDoesNotPromiseChangesInEveryZone() {
+    var limited = "Only some zones can be changed.";
     cluster.status = status().toBuilder().addStalledGroups(2).build();
-    assertTrue(cli.run("status").out().contains("placement groups that are stalled: 2."));
-    cluster.status = status().toBuilder().addStalledGroups(0).build();
-    assertTrue(
-        cli.run("status")
-            .out()
-            .contains("No zone can be changed, because the leader ns1 cannot receive"));
-    assertTrue(cli.run("status", "-o", "json").out().contains("\"editable\":false"));
+    assertVerdict(limited, "true");
+    cluster.status = status().toBuilder().addGroupsWithoutLeader(2).build();
+    assertVerdict(limited, "true");
+    var sealed = status().toBuilder();
+    sealed.addProblemsBuilder().setCode("key-seal");
+    cluster.status = sealed.build();
+    assertVerdict(limited, "true");
   }
 
   @Test
-  void aNodeWithoutALeaderDoesNotSpeakForTheCluster() {
-    cluster.status = status().toBuilder().clearLeader().build();
+  void anOlderNodeWithoutAWorkingLeaderPromisesNoChanges() {
+    var leaderless = status().toBuilder().clearLeader();
+    leaderless.getNodesBuilder(0).setVote(NodeStatus.Vote.VOTER);
+    var silent = status().toBuilder();
+    silent.getNodesBuilder(0).setLiveness(NodeStatus.Liveness.SILENT);
+    var full = status().toBuilder();
+    full.getNodesBuilder(0).getMetadataBuilder().setDiskFull(true);
+    for (var status : List.of(leaderless, silent, full, status().toBuilder().addStalledGroups(0))) {
+      cluster.status = status.build();
+      assertVerdict("ns1 cannot accept changes.", "false");
+    }
+  }
 
-    var text = cli.run("status").out();
-
-    assertTrue(text.contains("ns1 cannot accept changes, because it knows of no leader"), text);
+  private void assertVerdict(String firstLine, String editable) {
+    assertEquals(firstLine, cli.run("status").out().lines().toList().getFirst());
+    var json = cli.run("status", "-o", "json").out();
+    assertTrue(json.contains("\"editable\":" + editable), json);
   }
 
   @Test
-  void statusShowsWhetherAnyOneNodeMayFail() {
-    assertTolerance(Verdict.TOLERANT, "", "Any one node may fail.", "true");
-    assertTolerance(Verdict.NOT_TOLERANT, "why", "Not every node may fail: why.", "false");
-    assertTolerance(
-        Verdict.UNKNOWN, "why", "It is unknown whether any one node may fail: why.", "null");
+  void jsonStatesWhetherAnyOneNodeMayFail() {
+    assertTolerance(Verdict.TOLERANT, "true");
+    assertTolerance(Verdict.NOT_TOLERANT, "false");
+    assertTolerance(Verdict.UNKNOWN, "null");
   }
 
-  private void assertTolerance(Verdict verdict, String reason, String line, String field) {
-    var tolerance = FailureTolerance.newBuilder().setVerdict(verdict).setReason(reason);
+  private void assertTolerance(Verdict verdict, String field) {
+    var tolerance = FailureTolerance.newBuilder().setVerdict(verdict);
     cluster.status = status().toBuilder().setFailureTolerance(tolerance).build();
-    var run = cli.run("status");
-    assertEquals(line, run.out().lines().toList().get(1));
-    assertEquals(0, run.code());
+    assertEquals(0, cli.run("status").code());
     var json = cli.run("status", "-o", "json").out();
     assertTrue(json.contains("\"any_node_may_fail\":" + field + ","), json);
   }

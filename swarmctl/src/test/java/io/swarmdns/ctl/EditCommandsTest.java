@@ -468,7 +468,10 @@ class EditCommandsTest {
         to restore it: swarmctl zone undelete example.org.
         """,
         deleted.out());
-    assertTrue(deleted.err().startsWith("Delete example.org. with 2 records, serial 7?"));
+    assertTrue(
+        deleted
+            .err()
+            .startsWith("Delete example.org. with 3 records (not counting DNSSEC), serial 7?"));
     cluster.zone("example.org.", 7, "@ SOA");
     var alone = new Cli(directory).socket(socket).run("zone", "delete", "example.org");
     assertTrue(alone.err().contains("use --yes"), alone.err());

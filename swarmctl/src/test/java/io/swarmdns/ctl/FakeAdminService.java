@@ -245,6 +245,9 @@ final class FakeAdminService extends AdminGrpc.AdminImplBase {
               .setFromSerial(before == null ? 0 : before.serial())
               .setToSerial(before == null ? 1 : edit.getRemove() ? 0 : before.serial() + 1)
               .setRecordsAdded(1);
+      if (edit.getRemove()) {
+        summary.setRecordsRemoved(9).setDnssecRecords(6);
+      }
       if (edit.getUndoLast() || edit.getRollBackLast()) {
         summary
             .getRevertedBuilder()

@@ -10,6 +10,7 @@ import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.PlanPiece;
+import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.Wait;
 import java.time.Duration;
@@ -81,13 +82,19 @@ public record ChangesetCall(Changeset changeset, Wait level, RequestId requestId
         .build();
   }
 
-  /// Prints the predicted effects without the diff.
-  public void printEffects(CommandSession session) throws InterruptedException {
+  /// Prints the predicted effects without the diff, and returns the summary of the plan. Returns
+  /// empty if the node rejects the edit.
+  public Optional<PlanSummary> printEffects(CommandSession session) throws InterruptedException {
     try (var pieces = streamPlan(session)) {
-      Optional.ofNullable(pieces.next())
-          .ifPresent(first -> new EffectOutput(first.getSummary().getEffects()).print(session));
+      var summary =
+          Optional.ofNullable(pieces.next())
+              .filter(PlanPiece::hasSummary)
+              .map(PlanPiece::getSummary);
+      summary.ifPresent(it -> new EffectOutput(it.getEffects()).print(session));
+      return summary;
     } catch (CommandFailure e) {
       e.rethrowUnlessUnimplemented(); // An older node cannot preview edits.
+      return Optional.empty();
     }
   }
 }

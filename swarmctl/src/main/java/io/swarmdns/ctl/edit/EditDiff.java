@@ -3,6 +3,7 @@ package io.swarmdns.ctl.edit;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.connect.Backoff;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.output.DiffText;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.proto.Committed;
 import io.swarmdns.proto.DiffRequest;
@@ -86,7 +87,9 @@ public final class EditDiff {
     var changed = lines.stream().filter(line -> !SerialChange.isSoa(line)).toList();
     // Every edit changes the SOA record, so show the SOA record only if nothing else changed.
     var shown = changed.isEmpty() ? lines : changed;
-    shown.stream().limit(LINES_MAX).map(session.colours()::ofDiff).forEach(err::println);
+    new DiffText(session.terminal())
+        .format(shown.stream().limit(LINES_MAX).toList())
+        .forEach(err::println);
     if (shown.size() > LINES_MAX) {
       err.printf(
           "... and %s; to see all of them: swarmctl zone diff %s%n",

@@ -27,6 +27,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// Runs one edit and reports its progress and outcome. Text output is the diff, the result and the
@@ -48,7 +49,17 @@ public final class EditRunner implements EditSubmitter.Listener {
   private int unappliedRRsets;
   private Refused.Kind refusal = Refused.Kind.KIND_UNSPECIFIED;
   private String bulkZone = "";
+  private FollowUp followUp = FollowUp.NONE;
   private Optional<TimedChangeOutput> timedChange = Optional.empty();
+
+  /// A further step of a command, which a dry run previews after the edit.
+  @FunctionalInterface
+  public interface FollowUp {
+    FollowUp NONE = _ -> _ -> {};
+
+    /// Prints the step as text, and returns the writer of its JSON fields.
+    Consumer<JsonOutput> preview(PlanSummary edit) throws InterruptedException;
+  }
 
   /// @param file the source file of the edit, for error locations; empty if there is none
   public EditRunner(CommandSession session, EditOptions options, String file) {
@@ -56,6 +67,11 @@ public final class EditRunner implements EditSubmitter.Listener {
     this.options = options;
     this.file = file;
     commitOutput = new CommitOutput(session);
+  }
+
+  public EditRunner withFollowUp(FollowUp step) {
+    followUp = step;
+    return this;
   }
 
   /// Omits the diff, because the user has just confirmed it.
@@ -170,7 +186,11 @@ public final class EditRunner implements EditSubmitter.Listener {
     changedNothing = plan.changesNothing();
     unappliedRRsets = plan.summary().getUnappliedRrsets();
     Optional.ofNullable(plan.refused()).ifPresent(refused -> refusal = refused.getKind());
-    session.printJson(plan::fields);
+    var further = (plan.refused() == null ? followUp : FollowUp.NONE).preview(plan.summary());
+    session.printJson(json -> {
+      plan.fields(json);
+      further.accept(json);
+    });
     plan.printRefusal(session, file);
     options.enforceStrict(session);
     return plan.exitCode();

@@ -3,6 +3,7 @@ package io.swarmdns.ctl.edit;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.output.Columns;
+import io.swarmdns.ctl.output.DiffText;
 import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.typed.SystemTimeZone;
@@ -112,7 +113,9 @@ public record TimedChangeOutput(TimedChangeInfo change) {
   }
 
   private void printRecords(CommandSession session) {
-    change.getLinesList().forEach(line -> session.print("  " + session.colours().ofDiff(line)));
+    new DiffText(session.terminal())
+        .format(change.getLinesList())
+        .forEach(line -> session.print("  " + line));
   }
 
   void printTimetable(CommandSession session) {

@@ -4,6 +4,7 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.connect.ResponseIterator;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.output.DiffText;
 import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.proto.BatchResult;
@@ -136,12 +137,11 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
     if (session.isJson()) {
       text.lines().limit(LINES_MAX - lines.size()).forEach(lines::add);
     } else {
-      var colours = session.colours();
       var shown = new ArrayList<>(text.lines().toList());
       if (session.terminal().isTerminal()) {
         shown.removeAll(SerialChange.linesIn(shown)); // The summary has both serials.
       }
-      shown.stream().map(colours::ofDiff).forEach(session.terminal().out()::println);
+      new DiffText(session.terminal()).format(shown).forEach(session.terminal().out()::println);
     }
   }
 
@@ -153,7 +153,8 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
         change.getComment().isEmpty() ? line : line + " (" + change.getComment() + ")");
   }
 
-  /// The counts omit the SOA record if only its serial changes, like those of the web page.
+  /// Like those of the web page, the counts omit DNSSEC records, and the SOA record if only its
+  /// serial changes.
   static String summaryLine(PlanSummary summary, String firstLines) {
     if (unchanged(summary) && !summary.getFromBase()) {
       return summary.getOrigin()
@@ -165,7 +166,7 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
         summary.getZoneIsNew() ? 0 : SerialChange.linesIn(firstLines.lines().toList()).size() / 2;
     String counts =
         ": "
-            + Plural.of(summary.getRecordsAdded() - serial, "record")
+            + Plural.of(summary.getRecordsAdded() - serial - summary.getDnssecRecords(), "record")
             + " added, "
             + grouped(summary.getRecordsRemoved() - serial)
             + " removed";
@@ -175,13 +176,24 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
     long to = Integer.toUnsignedLong(summary.getToSerial());
     if (!summary.getZoneIsNew() && to == 0) {
       return "%s would be deleted, along with its %s"
-          .formatted(summary.getOrigin(), Plural.of(summary.getRecordsRemoved(), "record"));
+          .formatted(summary.getOrigin(), deletedRecords(summary));
     }
     return summary.getZoneIsNew()
-        ? summary.getOrigin() + " is new, serial " + to + counts
+        ? summary.getOrigin() + " is new, serial " + to + counts + dnssecNote(summary)
         : "%s serial %d -> %d%s"
             .formatted(
                 summary.getOrigin(), Integer.toUnsignedLong(summary.getFromSerial()), to, counts);
+  }
+
+  /// Returns the size of a zone that the plan deletes, such as `7 records`.
+  public static String deletedRecords(PlanSummary summary) {
+    return Plural.of(summary.getRecordsRemoved() - summary.getDnssecRecords(), "record")
+        + dnssecNote(summary);
+  }
+
+  /// Explains why the diff has more lines than the count.
+  private static String dnssecNote(PlanSummary summary) {
+    return summary.getDnssecRecords() > 0 ? " (not counting DNSSEC)" : "";
   }
 
   /// A formatter would take a twentieth of the time for thousands of new zones.

@@ -86,7 +86,7 @@ public final class NodeColumns {
   }
 
   /// Returns the time for which an unreachable node has not responded.
-  public static String silence(NodeStatus node) {
+  private static String silence(NodeStatus node) {
     return ago(node.getLastHeardMillisAgo()) + (node.getNeverHeard() ? " or longer" : "");
   }
 

@@ -113,6 +113,13 @@ public final class AuditCommand extends SwarmCommand {
     if (reply.getMore()) {
       session.print("older entries are omitted; use --limit or --until to see them");
     }
+    if (reply.getUnreachableGroupsCount() > 0) {
+      session.warn(
+          "entries may be missing, because no node of these placement groups is reachable: "
+              + Cells.abbreviate(reply.getUnreachableGroupsList())
+              + "; see swarmctl status");
+    }
+    session.warn(summaries.warning());
     return ExitCode.DONE;
   }
 

@@ -2,6 +2,7 @@ package io.swarmdns.ctl.swarm;
 
 import io.grpc.Status;
 import io.grpc.StatusException;
+import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingV2Stub;
 import io.swarmdns.proto.AuditEntry;
 import io.swarmdns.proto.AuditedZone;
@@ -16,7 +17,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Gatherers;
 
 /// Describes the records that the edits in the audit log have changed. The audit log has no
 /// records, so they are read from each zone's history, which the node restricts to the entries that
@@ -27,30 +31,66 @@ final class ChangeSummaries {
 
   private static final int HISTORY_ENTRIES_MAX = 1_000;
   private static final int RRSETS_MAX = 3;
+  private static final int CONCURRENT_GROUPS_MAX = 32;
+
+  /// After these errors, an entry with only its serial is complete for this caller.
+  private static final Set<Status.Code> GONE_OR_DENIED =
+      Set.of(Status.Code.NOT_FOUND, Status.Code.PERMISSION_DENIED);
 
   private record Edit(AuditEntry entry, AuditedZone zone) {}
 
-  private final Map<String, List<HistoryEntry>> histories = new HashMap<>();
-  private final Map<Edit, String> summaries = new HashMap<>();
+  private final Map<String, List<HistoryEntry>> histories = new ConcurrentHashMap<>();
+  private final Map<Edit, String> summaries = new ConcurrentHashMap<>();
+  private final Set<Edit> unread = ConcurrentHashMap.newKeySet();
 
-  /// Reads the summaries of these entries, as far as the timeout allows.
-  void read(AdminBlockingV2Stub node, List<AuditEntry> entries) throws InterruptedException {
+  /// Reads the summaries of these entries, as far as the timeout allows. The placement groups are
+  /// read concurrently, so that an unreachable group does not use up the time of the others.
+  void read(AdminBlockingV2Stub node, List<AuditEntry> entries) {
     var admin = node.withDeadlineAfter(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    var byGroup = new HashMap<Integer, List<Edit>>();
     for (var entry : entries) {
       for (var zone : entry.getZonesList()) {
-        if (entry.getRoutine() || zone.getRrsetsChanged() == 0) {
-          continue;
-        }
-        try {
-          read(admin, new Edit(entry, zone));
-        } catch (StatusException e) {
-          if (e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) {
-            return;
-          }
-          histories.put(zone.getOrigin(), List.of()); // The history is gone or denied.
+        if (!entry.getRoutine() && zone.getRrsetsChanged() > 0) {
+          byGroup
+              .computeIfAbsent(entry.getGroup(), _ -> new ArrayList<>())
+              .add(new Edit(entry, zone));
         }
       }
     }
+    byGroup.values().stream()
+        .gather(Gatherers.mapConcurrent(CONCURRENT_GROUPS_MAX, edits -> readGroup(admin, edits)))
+        .forEach(unread::addAll);
+  }
+
+  /// Returns the edits that could not be read.
+  private List<Edit> readGroup(AdminBlockingV2Stub admin, List<Edit> edits) {
+    var failed = new ArrayList<Edit>();
+    for (var edit : edits) {
+      try {
+        read(admin, edit);
+      } catch (StatusException e) {
+        if (GONE_OR_DENIED.contains(e.getStatus().getCode())) {
+          histories.putIfAbsent(edit.zone().getOrigin(), List.of());
+        } else {
+          failed.add(edit);
+        }
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+        return edits;
+      }
+    }
+    return failed;
+  }
+
+  /// Returns a warning about the changes whose records could not be read; empty if there are none.
+  String warning() {
+    if (unread.isEmpty()) {
+      return "";
+    }
+    var zones = unread.stream().map(edit -> edit.zone().getOrigin()).distinct().sorted().toList();
+    return "the records of %s are not shown, because the history of %s was not available within %d s; see swarmctl status, or select fewer changes with --zone or --limit"
+        .formatted(
+            Plural.of(unread.size(), "change"), Cells.abbreviate(zones), TIMEOUT.toSeconds());
   }
 
   /// Returns a summary such as `www A 192.0.2.1 -> 192.0.2.2`, if the change is in the history.

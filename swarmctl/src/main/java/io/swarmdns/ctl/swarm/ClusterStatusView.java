@@ -12,6 +12,7 @@ import io.swarmdns.proto.StatusWarning;
 import io.swarmdns.proto.SwarmStatus;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /// The fields of the cluster's status, and its JSON output.
 final class ClusterStatusView {
@@ -74,14 +75,27 @@ final class ClusterStatusView {
         .count();
   }
 
+  private static @Nullable Boolean anyNodeMayFail(SwarmStatus status) {
+    return switch (status.getFailureTolerance().getVerdict()) {
+      case TOLERANT -> true;
+      case NOT_TOLERANT -> false;
+      case UNKNOWN, UNRECOGNIZED -> null;
+    };
+  }
+
+  private static String toleranceReason(SwarmStatus status) {
+    return status.hasFailureTolerance()
+        ? status.getFailureTolerance().getReason()
+        : LegacyVerdict.reason(status);
+  }
+
   /// Writes the status as one JSON object.
   static void write(JsonOutput json, SwarmStatus status) {
-    var verdict = new StatusVerdict(status);
     json.object();
     COLUMNS.fields(json, status);
-    json.field("editable", verdict.isEditable());
-    json.field("any_node_may_fail", verdict.anyNodeMayFail());
-    json.field("any_node_may_fail_reason", Cells.orNull(verdict.toleranceReason()));
+    json.field("editable", LegacyVerdict.orReported(status).getEditable());
+    json.field("any_node_may_fail", anyNodeMayFail(status));
+    json.field("any_node_may_fail_reason", Cells.orNull(toleranceReason(status)));
     NodeColumns.COLUMNS.array(json, "nodes", NodeColumns.rows(status));
     WARNINGS.array(json, "warning_details", status.getWarningDetailsList());
     if (status.getProblemsCount() == 0 && status.getWarningsCount() > 0) {

@@ -35,12 +35,14 @@ record StatusText(Terminal terminal, SwarmStatus status) {
   }
 
   private void printFindings() {
-    var verdict = new StatusVerdict(status);
+    var verdict = LegacyVerdict.orReported(status);
+    var unreachable = verdict.getUnreachable();
+    var summary = (unreachable.isEmpty() ? "" : unreachable + ". ") + verdict.getService();
     var colours = new Colours(terminal);
-    for (var line : LineWrapper.lines(terminal, 0, Printable.of(verdict.summary()))) {
-      terminal.out().println(verdict.isEditable() ? line : colours.bad(line));
+    for (var line : LineWrapper.lines(terminal, 0, Printable.of(summary))) {
+      terminal.out().println(verdict.getEditable() ? line : colours.bad(line));
     }
-    LineWrapper.print(terminal, "", 0, Printable.of(verdict.tolerance()));
+    LineWrapper.print(terminal, "", 0, Printable.of(verdict.getTolerance()));
     terminal.out().println();
 
     var text = new LabelledText(terminal);

@@ -2,9 +2,15 @@ package io.swarmdns.ctl.zone;
 
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.edit.PrivateOption;
+import io.swarmdns.ctl.output.DiffText;
+import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.proto.DelegationChange;
 import io.swarmdns.proto.DelegationReply;
+import io.swarmdns.proto.PlanSummary;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
 
 /// The calls behind `--delegate` and `--no-delegate`.
 record DelegationCall(CommandSession session, String zone) {
@@ -15,18 +21,45 @@ record DelegationCall(CommandSession session, String zone) {
 
   /// Fails if a zone that is about to be created could not be delegated.
   void checkNewZone(PrivateOption privacy) throws InterruptedException {
-    var request = DelegationChange.newBuilder().setDelegate(true).setDryRun(true);
-    var _ = send(request.setPlannedPrivate(privacy.isGiven()));
+    var _ = send(forNewZone(privacy));
+  }
+
+  /// Previews the change of the parent zone that follows the planned creation of this zone.
+  Consumer<JsonOutput> previewNewZone(PrivateOption privacy, PlanSummary creation)
+      throws InterruptedException {
+    var request = forNewZone(privacy).addAllPlannedRrsets(creation.getDelegationRrsetsList());
+    var reply = send(request);
+    if (reply.getRemovedCount() + reply.getAddedCount() > 0) {
+      session.print(Printable.of("in the parent zone " + reply.getParent() + ":"));
+    }
+    print(request, reply);
+    return json ->
+        json.field("parent", reply.getParent())
+            .field("parent_removed", List.copyOf(reply.getRemovedList()))
+            .field("parent_added", List.copyOf(reply.getAddedList()));
+  }
+
+  private static DelegationChange.Builder forNewZone(PrivateOption privacy) {
+    return DelegationChange.newBuilder()
+        .setDelegate(true)
+        .setDryRun(true)
+        .setPlannedPrivate(privacy.isGiven());
   }
 
   /// Changes the setting, and prints the result as text.
   DelegationReply run(DelegationChange.Builder request) throws InterruptedException {
     var reply = send(request);
-    reply.getRemovedList().forEach(line -> session.print("- " + Printable.of(line)));
-    reply.getAddedList().forEach(line -> session.print("+ " + Printable.of(line)));
+    print(request, reply);
+    return reply;
+  }
+
+  private void print(DelegationChange.Builder request, DelegationReply reply) {
+    var lines = new ArrayList<String>();
+    reply.getRemovedList().forEach(line -> lines.add("- " + line));
+    reply.getAddedList().forEach(line -> lines.add("+ " + line));
+    new DiffText(session.terminal()).format(lines).forEach(session::print);
     session.print(Printable.of(summary(request, reply)));
     reply.getWarningsList().forEach(session::warn);
-    return reply;
   }
 
   private String summary(DelegationChange.Builder request, DelegationReply reply) {

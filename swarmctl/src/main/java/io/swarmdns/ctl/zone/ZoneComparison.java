@@ -1,6 +1,7 @@
 package io.swarmdns.ctl.zone;
 
 import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.output.DiffText;
 import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.proto.CompareZoneRequest;
 import io.swarmdns.proto.PlanSummary;
@@ -37,7 +38,7 @@ public record ZoneComparison(String server, PlanSummary summary, List<String> li
   /// Prints the result and the differing records. Prints only a warning if the output is JSON.
   void print(CommandSession session) {
     session.print(headline());
-    lines.stream().map(session.colours()::ofDiff).forEach(session::print);
+    new DiffText(session.terminal()).format(lines).forEach(session::print);
     if (summary.getLinesLeftOut()) {
       session.print("... further differences are omitted");
     }

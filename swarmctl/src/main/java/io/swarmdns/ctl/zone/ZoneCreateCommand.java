@@ -5,6 +5,7 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.NamePrompt;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ZoneArgument;
+import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.edit.PlacementOption;
@@ -175,9 +176,12 @@ final class ZoneCreateCommand extends SwarmCommand {
     }
     if (code.isCommitted() && !edit.dryRun()) {
       setUp(session);
-    } else {
+    } else if (!code.isCommitted()) {
       session.note(
           "--delegate, --sign and --protect apply only after the zone has been created, and were skipped");
+    } else if (sign || protect) {
+      session.note(
+          "--sign and --protect apply only after the zone has been created, and are not previewed");
     }
     return code;
   }
@@ -235,6 +239,7 @@ final class ZoneCreateCommand extends SwarmCommand {
     if (file != null) {
       return ZoneImportCommand.forNewZone(edit, placement, privacy, noSign)
           .withPlannedDelegations(delegate ? Map.of(zone.id(), true) : Map.of())
+          .withFollowUp(followUp(session))
           .importFile(session, ZoneFileArguments.of(file, zone.id(), zone.view()));
     }
     var names = new NamePrompt(session).names(zone.id());
@@ -267,7 +272,16 @@ final class ZoneCreateCommand extends SwarmCommand {
       throws InterruptedException {
     creation.setOrigin(zone.id()).setPrivate(privacy.isGiven());
     noSign.applyTo(creation);
-    return EditRunner.run(session, edit, edit.changeset(zone.id()).addZones(creation).build());
+    var changeset = edit.changeset(zone.id()).addZones(creation).build();
+    return new EditRunner(session, edit, "")
+        .withFollowUp(followUp(session))
+        .run(new ChangesetCall(changeset, edit.level()));
+  }
+
+  private EditRunner.FollowUp followUp(CommandSession session) {
+    return delegate
+        ? creation -> new DelegationCall(session, zone.id()).previewNewZone(privacy, creation)
+        : EditRunner.FollowUp.NONE;
   }
 
   private ExitCode createSecondary(CommandSession session) throws InterruptedException {

@@ -97,12 +97,14 @@ final class ZoneDeletionCommands {
     private String question(CommandSession session) throws InterruptedException {
       var request = zone.request();
       ZoneInfo info = session.cluster().call(admin -> admin.getZone(request));
-      new ChangesetCall(deletion(zone.id()), edit.level()).printEffects(session);
+      var plan = new ChangesetCall(deletion(zone.id()), edit.level()).printEffects(session);
+      var records =
+          plan.map(ZoneChangePlan::deletedRecords)
+              .orElseGet(() ->
+                  Plural.of(info.getRecords(), "record")
+                      + (info.getIsSigned() ? " including DNSSEC" : ""));
       return "Delete %s with %s, serial %d?"
-          .formatted(
-              zone.id(),
-              Plural.of(info.getRecords(), "record"),
-              Integer.toUnsignedLong(info.getSerial()));
+          .formatted(zone.id(), records, Integer.toUnsignedLong(info.getSerial()));
     }
   }
 

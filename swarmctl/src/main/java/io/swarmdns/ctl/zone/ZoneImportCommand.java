@@ -60,6 +60,7 @@ final class ZoneImportCommand extends SwarmCommand {
   @Mixin private ZoneFileOptions fileOptions = new ZoneFileOptions();
 
   private Map<String, Boolean> plannedDelegations = Map.of();
+  private EditRunner.FollowUp followUp = EditRunner.FollowUp.NONE;
 
   @Mixin private PrivateOption privacy = new PrivateOption();
   @Mixin private NoSignOption noSign = new NoSignOption();
@@ -137,6 +138,11 @@ final class ZoneImportCommand extends SwarmCommand {
   /// Tells the node about the delegations that follow the import, so that it does not miss them.
   ZoneImportCommand withPlannedDelegations(Map<String, Boolean> delegations) {
     plannedDelegations = delegations;
+    return this;
+  }
+
+  ZoneImportCommand withFollowUp(EditRunner.FollowUp step) {
+    followUp = step;
     return this;
   }
 
@@ -219,7 +225,7 @@ final class ZoneImportCommand extends SwarmCommand {
       SteeringFiles steering,
       EditCall call)
       throws InterruptedException {
-    var runner = new EditRunner(session, edit, file.name());
+    var runner = new EditRunner(session, edit, file.name()).withFollowUp(followUp);
     var refused = file.report(session, conversion);
     if (!steering.changes().isEmpty() && !edit.dryRun()) {
       refused =

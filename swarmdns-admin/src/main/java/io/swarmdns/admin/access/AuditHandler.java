@@ -4,6 +4,7 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.HistoryAccess;
 import io.swarmdns.admin.rpc.ZoneVisibility;
+import io.swarmdns.authority.placement.GroupRoster;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.cluster.audit.AuditReader;
 import io.swarmdns.cluster.audit.NewestEntries;
@@ -11,10 +12,12 @@ import io.swarmdns.proto.AuditEntry;
 import io.swarmdns.proto.AuditReply;
 import io.swarmdns.proto.AuditRequest;
 import io.swarmdns.proto.AuditedZone;
+import io.swarmdns.proto.Role;
 import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Locale;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -42,15 +45,29 @@ public record AuditHandler(AdminContext context, AuditReader reader) {
         .newest(limit + 1, nowMillis(), filter(request).and(visible()).and(withoutHiddenZones()))
         .forEach(merged::add);
     boolean more = false;
+    var unread = groupsHeldElsewhere();
     for (var reply : context.remoteGroups().callPeers(admin -> admin.getAudit(request))) {
       reply.getEntriesList().forEach(merged::add);
       more |= reply.getMore();
+      unread.retainAll(reply.getUnreachableGroupsList());
     }
     var newest = merged.list();
     return AuditReply.newBuilder()
         .addAllEntries(newest.stream().limit(limit).toList())
+        .addAllUnreachableGroups(unread)
         .setMore(more || newest.size() > limit)
         .build();
+  }
+
+  /// Returns the placement groups whose entries this node does not record.
+  private Set<Integer> groupsHeldElsewhere() {
+    var settings = context.clusterSettings();
+    var groups = new TreeSet<>(settings.groups().keySet());
+    groups.removeIf(group -> {
+      var own = GroupRoster.of(settings, group).nodes().get(context.node());
+      return own != null && own.getRole() != Role.WITNESS;
+    });
+    return groups;
   }
 
   private long nowMillis() {

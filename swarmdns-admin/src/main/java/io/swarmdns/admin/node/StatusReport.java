@@ -54,7 +54,7 @@ record StatusReport(
     for (var problem : problemList.update(warnings, facts.getTimeMillis())) {
       status.addProblems(ProblemMessages.toClusterProblem(problem));
     }
-    return status.build();
+    return status.setVerdict(new StatusVerdict(status.build()).toMessage()).build();
   }
 
   List<Problem> problems() {

@@ -15,6 +15,7 @@ import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.settings.DelegationSettings;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.Refusals;
 import io.swarmdns.authority.submit.ZoneLocator;
@@ -34,10 +35,12 @@ import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.store.ZoneBranch;
 import io.swarmdns.zone.text.RdataText;
 import io.swarmdns.zone.text.RecordTypes;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Starts or ends the maintenance of a delegation. A start runs on a node that holds the parent
@@ -45,6 +48,9 @@ import org.jspecify.annotations.Nullable;
 public record DelegationHandler(AdminContext context) {
   /// The leader's job can win the race for the same change.
   private static final int ATTEMPTS_MAX = 3;
+
+  private static final Set<Integer> PLANNED_TYPES =
+      Set.of(RrType.NS, RrType.DS, RrType.A, RrType.AAAA);
 
   /// Returns the placement group that must handle a request.
   public int group(DelegationChange request) {
@@ -69,6 +75,9 @@ public record DelegationHandler(AdminContext context) {
     var child = actor.requireZone(request.getOrigin());
     if (request.hasPlannedPrivate() && !(request.getDryRun() && request.getDelegate())) {
       throw Arguments.invalid("the field 'planned_private' requires 'dry_run' and 'delegate'");
+    }
+    if (request.getPlannedRrsetsCount() > 0 && !request.hasPlannedPrivate()) {
+      throw Arguments.invalid("the field 'planned_rrsets' requires 'planned_private'");
     }
     return request.getDelegate() ? start(actor, child, request) : end(actor, child, request);
   }
@@ -107,13 +116,13 @@ public record DelegationHandler(AdminContext context) {
       throw refusal(child, obstacle.get());
     }
     var reply = DelegationReply.newBuilder().setParent(parent.toString());
-    if (request.hasPlannedPrivate()) {
+    if (request.hasPlannedPrivate() && request.getPlannedRrsetsCount() == 0) {
       return reply.setChanged(true).build();
     }
     var delegation =
         ManagedDelegation.newBuilder()
             .setParent(parent.toString())
-            .setChild(readChild(child))
+            .setChild(request.hasPlannedPrivate() ? plannedChild(child, request) : readChild(child))
             .build();
     var group =
         parents
@@ -128,7 +137,8 @@ public record DelegationHandler(AdminContext context) {
     if (refused.isPresent() && refused.get().getKind() != Refused.Kind.PRECONDITION) {
       throw refusal(child, Refusals.text(refused.get()));
     }
-    reply.setChanged(!isManagedIn(context.clusterSettings(), child, parent));
+    reply.setChanged(
+        request.hasPlannedPrivate() || !isManagedIn(context.clusterSettings(), child, parent));
     if (!request.getDryRun()) {
       store(actor, child, delegation, replacedDsTtlSeconds(changes));
       commit(group, child);
@@ -146,6 +156,20 @@ public record DelegationHandler(AdminContext context) {
           ? refusal(child, "it has not been transferred yet")
           : ZoneNotFound.failure(context.locator(), child);
     }
+  }
+
+  private static ChildSide plannedChild(ZoneId child, DelegationChange request) {
+    var rrsets = request.getPlannedRrsetsList();
+    if (!rrsets.stream().allMatch(rrset -> PLANNED_TYPES.contains(rrset.getType()))) {
+      throw Arguments.invalid(
+          "the field 'planned_rrsets' allows only the types NS, DS, A and AAAA");
+    }
+    try {
+      ZoneBranch.requireWellFormed(child.origin(), ZoneMessages.changes(rrsets));
+    } catch (IllegalArgumentException e) {
+      throw Arguments.invalid("the field 'planned_rrsets' is invalid: " + e.getMessage());
+    }
+    return ChildSide.newBuilder().addAllRrsets(rrsets).build();
   }
 
   private ChildSide readChild(ZoneId child) {

@@ -47,6 +47,51 @@ class ManagedDelegationTest extends TimedChangesFixture {
   }
 
   @Test
+  void thePreviewOfANewZoneShowsTheChangeOfItsParent() throws Exception {
+    ctl(0, "record set a.test team NS old.example.");
+    ctl(0, "record set a.test team DS 1 13 2 " + "ab".repeat(32));
+    ctl(0, "record set a.test www.team A 192.0.2.9");
+    var command = "zone create team.a.test --ns ns=192.0.2.53 --group 2 --delegate";
+    long entries = cluster.entryCount();
+
+    var preview = ctl(0, command + " --dry-run");
+    var json = ctl(0, command + " --dry-run -o json");
+
+    assertEquals(entries, cluster.entryCount());
+    assertMentions(preview, "in the parent zone a.test.:\n- team.a.test.");
+    assertMentions(preview, "in a.test. would be managed by the cluster");
+    assertMentions(preview, "the child zone hides the records of 1 name");
+    assertFalse(preview.contains("skipped"), preview);
+    assertMentions(json, "IN NS old.example.");
+    assertEquals(4, parentLines(preview).size(), preview);
+    assertEquals(parentLines(preview), parentLines(ctl(0, command)));
+  }
+
+  private static List<String> parentLines(String output) {
+    return output.lines().filter(line -> line.matches("[-+] .*")).toList();
+  }
+
+  @Test
+  void thePreviewOfANewZoneFromAFileShowsTheChangeOfItsParent() throws Exception {
+    write("child.txt", ZoneOperations.apex(1));
+    var command = "zone create team.a.test --file ~/dns/child.txt --delegate";
+
+    var preview = parentLines(ctl(0, command + " --dry-run"));
+
+    assertFalse(preview.isEmpty());
+    assertEquals(preview, parentLines(ctl(0, command)));
+  }
+
+  @Test
+  void thePreviewOfANewZoneReportsALockInItsParent() throws Exception {
+    ctl(0, "record set a.test team NS old.example.");
+    ctl(0, "record lock a.test team NS");
+
+    assertMentions(
+        ctl(3, "zone create team.a.test --ns ns.example. --delegate --dry-run"), "is locked");
+  }
+
+  @Test
   void aZoneThatCannotBeDelegatedIsNotCreated() throws Exception {
     assertMentions(ctl(3, "zone create b.test --ns ns.example. --delegate"), "no parent zone");
     assertMentions(

@@ -13,6 +13,7 @@ import io.swarmdns.proto.ChildSide;
 import io.swarmdns.proto.ZoneCutRequest;
 import io.swarmdns.proto.ZoneCutsGrpc;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.KeyData;
@@ -60,18 +61,34 @@ public record ChildSides(ParentZones parents) {
         return Optional.empty();
       }
       var zone = lease.get();
-      var lookup = new OwnerLookup(group.store().hasher());
-      var servers = DerivedData.rrsets(zone, zone.origin(), lookup).get(RrType.NS);
-      if (servers == null || Placeholders.matches(RrType.NS, servers)) {
-        return Optional.empty();
-      }
-      var side = ChildSide.newBuilder().addRrsets(rrset(zone.origin(), RrType.NS, servers));
-      for (var host : ManagedRRsets.hostsInside(zone.origin(), servers)) {
-        addGlue(host, DerivedData.rrsets(zone, host, lookup), side);
-      }
-      addDs(zone, group, now, side);
-      return Optional.of(side.build());
+      var side = nameServers(zone, group.store().hasher());
+      side.ifPresent(it -> addDs(zone, group, now, it));
+      return side.map(ChildSide.Builder::build);
     }
+  }
+
+  /// Returns the side of a zone that is about to be created, and therefore has no keys in the
+  /// cluster.
+  public static ChildSide ofNewZone(ZoneVersion zone, NameHash hasher) {
+    var side = nameServers(zone, hasher);
+    if (!zone.isSigned()) {
+      side.ifPresent(it -> it.addRrsets(rrset(zone.origin(), RrType.DS, null)));
+    }
+    return side.orElseGet(ChildSide::newBuilder).build();
+  }
+
+  /// Returns the NS RRset and its glue, or empty if the zone has no name servers of its own.
+  private static Optional<ChildSide.Builder> nameServers(ZoneVersion zone, NameHash hasher) {
+    var lookup = new OwnerLookup(hasher);
+    var servers = DerivedData.rrsets(zone, zone.origin(), lookup).get(RrType.NS);
+    if (servers == null || Placeholders.matches(RrType.NS, servers)) {
+      return Optional.empty();
+    }
+    var side = ChildSide.newBuilder().addRrsets(rrset(zone.origin(), RrType.NS, servers));
+    for (var host : ManagedRRsets.hostsInside(zone.origin(), servers)) {
+      addGlue(host, DerivedData.rrsets(zone, host, lookup), side);
+    }
+    return Optional.of(side);
   }
 
   private static io.swarmdns.proto.RRsetChange rrset(

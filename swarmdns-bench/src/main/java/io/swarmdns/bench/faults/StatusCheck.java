@@ -22,6 +22,7 @@ import java.util.regex.Pattern;
 ///
 /// @param zones one zone of each placement group, by group
 record StatusCheck(Path swarmctl, Map<Integer, String> zones) {
+  private static final Pattern EDITABLE = Pattern.compile("([Zz]ones|, and) can be changed");
   private static final Pattern EXCEPTED =
       Pattern.compile("except for zones in placement groups[^:]*: ([0-9, ]+)");
 
@@ -81,8 +82,7 @@ record StatusCheck(Path swarmctl, Map<Integer, String> zones) {
     try (var output = command.start().inputReader()) {
       status = output.readAllAsString();
     }
-    boolean isEditable =
-        status.contains("zones can be changed") || status.contains("Zones can be changed");
+    boolean isEditable = EDITABLE.matcher(status).find();
     boolean isBlocked =
         status.contains("No zone can be changed")
             || status.contains("cannot accept changes, because");

@@ -96,19 +96,19 @@ record AlertScenarios(MonitoredCluster cluster) {
             "node-killed",
             "NodeDown",
             "member n3 .* was declared dead",
-            "n3 has not responded",
+            "n3 is unreachable.",
             () -> kill(cluster.node(3))),
         new AlertScenario(
             "leader-killed",
             "NodeDown",
             "leads the (swarm|cluster)",
-            "has not responded",
+            " is unreachable.",
             () -> kill(cluster.leader())),
         new AlertScenario(
             "node-hangs",
             "NodeDown",
             "member n3 .* was declared dead",
-            "n3 has not responded",
+            "n3 is unreachable.",
             () -> freeze(cluster.node(3))),
         new AlertScenario(
             "majority-lost",

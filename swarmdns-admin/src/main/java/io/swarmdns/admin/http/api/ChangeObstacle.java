@@ -1,6 +1,7 @@
 package io.swarmdns.admin.http.api;
 
 import io.swarmdns.admin.http.Json;
+import io.swarmdns.admin.node.StatusVerdict;
 import io.swarmdns.authority.leader.NodePermissions;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.proto.NodeStatus;
@@ -48,21 +49,18 @@ record ChangeObstacle(String problem, String advice, List<Integer> groups) {
           "Replication has stopped: %s. %s, or open the page on another node."
               .formatted(health.text(), remedy));
     }
-    var leader =
-        status.getNodesList().stream()
-            .filter(node -> node.getVote() == NodeStatus.Vote.LEADER && !isSilent(node))
-            .findFirst();
-    if (leader.isEmpty()) {
-      return forAllZones(
-          NOT_HERE, "It reaches no leader, but other nodes may. " + quorumAdvice(status));
-    }
-    if (leader.get().getMetadata().getDiskFull()) {
-      return forAllZones(NO_CHANGES, "The leader's disk is full. " + diskAdvice(status));
+    var obstacle = new StatusVerdict(status).obstacle();
+    if (obstacle.isPresent()) {
+      return switch (obstacle.get()) {
+        case NO_LEADER, LEADER_UNREACHABLE ->
+            forAllZones(
+                NOT_HERE, "It reaches no leader, but other nodes may. " + quorumAdvice(status));
+        case LEADER_DISK_FULL ->
+            forAllZones(NO_CHANGES, "The leader's disk is full. " + diskAdvice(status));
+        case LEADER_STALLED -> forAllZones(NO_CHANGES, STALLED);
+      };
     }
     var stalled = status.getStalledGroupsList();
-    if (stalled.contains(0)) {
-      return forAllZones(NO_CHANGES, STALLED);
-    }
     var groups = status.getGroupsWithoutLeaderList();
     if (groups.isEmpty()) {
       return stalled.isEmpty()

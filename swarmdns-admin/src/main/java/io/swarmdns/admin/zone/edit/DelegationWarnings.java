@@ -51,11 +51,13 @@ final class DelegationWarnings {
   }
 
   static Predicate<Problem> remaining(Changeset changeset, ZoneId zone) {
-    boolean isPlanned =
-        changeset.getZonesList().stream()
-            .filter(ZoneEdit::getPlannedDelegation)
-            .anyMatch(edit -> ZoneLocator.parseOrigin(edit.getOrigin()).equals(Optional.of(zone)));
-    return isPlanned ? DelegationWarnings::remains : _ -> true;
+    return isPlanned(changeset, zone) ? DelegationWarnings::remains : _ -> true;
+  }
+
+  static boolean isPlanned(Changeset changeset, ZoneId zone) {
+    return changeset.getZonesList().stream()
+        .filter(ZoneEdit::getPlannedDelegation)
+        .anyMatch(edit -> ZoneLocator.parseOrigin(edit.getOrigin()).equals(Optional.of(zone)));
   }
 
   /// Returns whether the managed delegation of an undeleted zone comes back.

@@ -2,6 +2,7 @@ package io.swarmdns.admin.zone.edit;
 
 import io.swarmdns.admin.guard.EffectPreview;
 import io.swarmdns.admin.rpc.Actor;
+import io.swarmdns.authority.delegation.ChildSides;
 import io.swarmdns.authority.dnssec.operator.DefaultSigningCheck;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.PlannedZone;
@@ -98,6 +99,11 @@ public record ImportPlanHandler(EditHandler edits) {
           };
       summary.addAllWarnings(lookups.get());
       judge(base, stored, summary);
+      if (base.isNew()
+          && job.header().getPlannedDelegationsOrDefault(job.header().getOrigin(), false)) {
+        var side = ChildSides.ofNewZone(stored, edits.group().store().hasher());
+        summary.addAllDelegationRrsets(side.getRrsetsList());
+      }
       if (base.allowsDefaultSigning()) {
         new DefaultSigningCheck(edits.context().clusterSettings(), edits.context().parents())
             .preview(stored)

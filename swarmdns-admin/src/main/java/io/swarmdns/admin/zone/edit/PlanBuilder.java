@@ -8,6 +8,7 @@ import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.store.CanonicalRdata;
 import io.swarmdns.zone.store.DerivedData;
 import io.swarmdns.zone.store.NoteKind;
@@ -41,6 +42,7 @@ public final class PlanBuilder {
   private final CommentDiff comments;
   private long added;
   private long removed;
+  private long dnssecRecords;
 
   /// Supplies the RRsets that RRSIG records cover. A change does not carry the TTL of each RRSIG
   /// record, so the TTL is taken from the covered RRset.
@@ -104,18 +106,30 @@ public final class PlanBuilder {
     var plan = empty();
     try {
       ZoneContent.of(version, List.of())
-          .forEach((owner, rrsets) ->
-              plan.add(
-                  rrsets.entrySet().stream()
-                      .filter(rrset ->
-                          !version.isOverlay()
-                              || !Placeholders.matches(rrset.getKey(), rrset.getValue()))
-                      .map(rrset -> change.of(owner, rrset.getKey(), rrset.getValue()))
-                      .toList()));
+          .forEach((owner, rrsets) -> {
+            plan.add(
+                rrsets.entrySet().stream()
+                    .filter(rrset ->
+                        !version.isOverlay()
+                            || !Placeholders.matches(rrset.getKey(), rrset.getValue()))
+                    .map(rrset -> change.of(owner, rrset.getKey(), rrset.getValue()))
+                    .toList());
+            if (version.isSigned()) {
+              plan.dnssecRecords += countDnssec(version.origin(), owner, rrsets);
+            }
+          });
     } catch (IOException e) {
       throw new UncheckedIOException(e); // Cannot happen, because the visitor performs no I/O.
     }
     return plan;
+  }
+
+  private static long countDnssec(
+      DomainName origin, DomainName owner, Map<Integer, RRsetData> rrsets) {
+    return rrsets.entrySet().stream()
+        .filter(rrset -> SigningPlan.isOurs(rrset.getKey(), owner.equals(origin)))
+        .mapToLong(rrset -> rrset.getValue().records().size())
+        .sum();
   }
 
   /// Adds all RRset changes of one owner name. Call this once for each name, in output order.
@@ -236,6 +250,7 @@ public final class PlanBuilder {
     summary
         .setRecordsAdded(added)
         .setRecordsRemoved(removed)
+        .setDnssecRecords(dnssecRecords)
         .setLinesLeftOut(summary.getLinesLeftOut() || lines.truncated());
     responses.sendBlocking(PlanPiece.newBuilder().setSummary(summary).build());
     var text = lines.text();

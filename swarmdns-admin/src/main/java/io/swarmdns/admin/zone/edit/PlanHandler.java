@@ -5,6 +5,7 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.ZoneNotFound;
 import io.swarmdns.admin.zone.edit.EditPlan.ZonePlan;
+import io.swarmdns.authority.delegation.ChildSides;
 import io.swarmdns.authority.dnssec.operator.DefaultSigningCheck;
 import io.swarmdns.authority.settings.DefaultSigning;
 import io.swarmdns.authority.state.PlannedZone;
@@ -94,6 +95,7 @@ public record PlanHandler(EditHandler edits) {
           plans,
           submission.getChangeset());
       addSigningNotices(submission, planned.get(), plans);
+      addDelegations(submission.getChangeset(), planned.get(), plans);
     } finally {
       planned.get().close();
     }
@@ -141,6 +143,17 @@ public record PlanHandler(EditHandler edits) {
             .flatMap(zone -> zone.version(PlannedZone.Side.AFTER))
             .flatMap(check::preview)
             .ifPresent(summary::addWarnings);
+      }
+    }
+  }
+
+  private void addDelegations(Changeset changeset, PlannedZones zones, List<ZonePlan> plans) {
+    for (var plan : plans) {
+      var id = ZoneId.parse(plan.summary().getOrigin());
+      if (plan.summary().getZoneIsNew() && DelegationWarnings.isPlanned(changeset, id)) {
+        var zone = zones.find(id).orElseThrow().version(PlannedZone.Side.AFTER).orElseThrow();
+        var side = ChildSides.ofNewZone(zone, group().store().hasher());
+        plan.summary().addAllDelegationRrsets(side.getRrsetsList());
       }
     }
   }

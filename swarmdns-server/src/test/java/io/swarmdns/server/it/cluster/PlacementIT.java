@@ -1,6 +1,7 @@
 package io.swarmdns.server.it.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.server.it.Operator;
@@ -102,7 +103,28 @@ class PlacementIT {
       assertTrue(at.ctl("zone", "export", "z1.example.").mustSucceed().contains("192.0.3.1"));
       at.ctl("zone", "delete", "z1.example.", "--yes").mustSucceed();
       assertEquals(2, first.ctl("zone", "list").mustSucceed().lines().skip(1).count());
+      assertAuditReportsAnUnreachableGroup(cluster, all);
     }
+  }
+
+  /// Kills the holders of group 2, which are the only nodes with that group's audit entries.
+  private static void assertAuditReportsAnUnreachableGroup(TestCluster cluster, List<TestNode> all)
+      throws Exception {
+    var holders = holders(all.getFirst(), 2);
+    var at = nonHolder(all, holders);
+    var complete = at.ctl("audit", "--zone", "z2.example.").toString();
+    assertTrue(complete.contains("added www A 192.0.2.2"), complete);
+    assertFalse(complete.contains("may be missing"), complete);
+
+    for (var name : holders) {
+      cluster.named(name).kill();
+    }
+
+    var partial = at.ctl("audit");
+    assertEquals(0, partial.code(), partial.toString());
+    assertTrue(
+        partial.toString().matches("(?s).*entries may be missing[^;]*\\b2\\b.*"),
+        partial.toString());
   }
 
   /// The receiver never gets its copy, because its port for the group's log is taken.

@@ -21,6 +21,10 @@ final class NodeWarningsIT {
       asked
           .ctl("zone", "create", "here.example", "--ns", "ns.example.net.", "--wait", "live")
           .mustSucceed();
+      cluster.await(
+          "the verdict of a healthy cluster",
+          () ->
+              asked.ctl("status").text().startsWith("The zone is answered, and can be changed.\n"));
       var busiest = thread.submit(() -> other.httpGet("/busiest"));
       cluster.await(
           "n1 reports the REFUSED answers of n2",
@@ -45,8 +49,7 @@ final class NodeWarningsIT {
       cluster.await("n1 is ready again", asked::isReady);
       var status = asked.ctl("status").mustSucceed();
       assertTrue(
-          status.matches(
-              "(?s)n2 has not responded for \\d+ m?s or longer\\. All .*can be changed.*"),
+          status.startsWith("n2 is unreachable. The zone is still answered, and can be changed.\n"),
           status);
       assertEquals(0, asked.metric("swarmdns_swarm_node_up{node=\"n2\"}"));
     }

@@ -45,7 +45,10 @@ final class FullDiskIT {
             "status reports the full disk", () -> node.ctl("status").text().contains("disk"));
         var status = node.ctl("status").text();
         assertFalse(
-            status.contains("zones can be changed") || status.contains("token create"), status);
+            status.contains("zones can be changed")
+                || status.contains("and can be changed")
+                || status.contains("token create"),
+            status);
 
         disk.free();
         cluster.await(
