@@ -53,7 +53,7 @@ test("a finding stands beside its own record, and marks the zone in the list", a
   const zone = `${ZONE}\nlists 60 MX 10 www\nlists 60 MX 20 gone\n`;
   await api("POST", "zones", { name: "marked.example.", kind: "Native", zone });
   await visit("zones?q=marked");
-  await see("with problems", page.locator("tr", { hasText: "marked.example" }).first());
+  await see("Has problems", page.locator("tr", { hasText: "marked.example" }).first());
   await visit("zone?name=marked.example");
   await see("does not exist", page.locator(".records tr", { hasText: "20 gone" }));
 });

@@ -118,9 +118,14 @@ export async function saved() {
 export async function look(name, at = page) {
   await at.screenshot({ path: `target/page/${name}.png` });
   await at.evaluate(axe.source);
+  // Only the colours differ between the schemes.
+  const runOnly = { dark: ["color-contrast", "link-in-text-block"], light: undefined };
   for (const colorScheme of ["dark", "light"]) {
     await at.emulateMedia({ colorScheme });
-    const { violations } = await at.evaluate("axe.run()");
+    const options = { runOnly: runOnly[colorScheme], resultTypes: ["violations"] };
+    const { violations } = await at.evaluate(
+      `axe.run(${JSON.stringify(options)}).then(({ violations }) => ({ violations }))`,
+    );
     faults.push(
       ...violations.map(
         ({ id, nodes }) => `${name}, ${colorScheme}, ${id}: ${nodes[0].html} ${nodes[0].failureSummary}`,

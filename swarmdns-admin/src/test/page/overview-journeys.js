@@ -54,14 +54,14 @@ test("the overview has its figures and changes, and leads from a problem to its 
   await see(/needs? attention/);
   await see(/zones are answered, and can be changed\. Any one node may fail\./);
   await see(/^\d+$/, card("Queries per second"));
-  await see(/ in the last hour$/, card("Refused or failed"));
+  await see(/ since \d\d:\d\d$/, card("Refused or failed"));
   await see("3 of 3", card("Nodes"));
   await see("restorable since", card("QuantumBackup"));
   await see(/shop\.example old MX added: 10 gone\.shop\.example\. API key deploy/, card("Changes"));
   await see(/queries since /, card("Traffic"));
   await look("overview");
   // On a busy machine, warnings of the nodes can take the listed places.
-  const listed = card("Problems").locator("li", { hasText: "gone.shop.example" }).getByRole("link");
+  const listed = card("Problems").locator("li", { hasText: "gone.shop.example" }).getByRole("link", { name: "Show" });
   await listed
     .or(card("Problems").getByRole("link", { name: "in zones" }))
     .first()
@@ -69,15 +69,18 @@ test("the overview has its figures and changes, and leads from a problem to its 
   await page.waitForURL(/#\/zone/);
   if (page.url().includes("only=troubled")) await page.getByRole("link", { name: "shop.example", exact: true }).click();
   await page.getByRole("tab", { name: "Records" }).waitFor();
-  await see(/does not exist.*; \w+/, card("Problems"));
+  await page.getByText("1 finding").click();
+  await see(/does not exist.*; \w+/, page.locator(".findings"));
 });
 
-test("the overview shows no records of a change whose history is denied", async (t) => {
+test("the overview and the audit log show no records of a change whose history is denied", async (t) => {
   await page.route(/\/history\?/, (route) => route.fulfill({ status: 403, json: { error: "denied" } }));
   t.after(() => page.unrouteAll());
   await visit("overview");
   await see(/shop\.example changed API key deploy/, card("Changes"));
   assert.doesNotMatch(await card("Changes").textContent(), /gone\.shop/);
+  await Promise.all([page.waitForResponse(/\/history\?/), visit("audit?zone=shop.example")]);
+  assert.doesNotMatch(await page.locator(".audit").textContent(), /gone\.shop/);
 });
 
 test("the overview shows a long problem completely, and its remedy once", async (t) => {
@@ -102,7 +105,8 @@ test("a problem links to its zone, and marks the zone's view", async (t) => {
   const tab = await openWithStatus(t, "swarm", {
     problems: [{ ...problem, zone, subject: `zone ${zone}`, message: "the zone has expired" }],
   });
-  await tab.getByRole("link", { name: "Open shop.example view office" }).click();
+  await see("shop.example view office", tab);
+  await tab.getByRole("link", { name: "Show zone" }).click();
   await tab.waitForURL(`${NODE}/#/zone?name=${zone}`);
 });
 
@@ -168,6 +172,7 @@ test("the cluster view lists the leader, the voters and the holders of each plac
 
 test("an audit entry leads to its change in the zone's history", async () => {
   await visit("audit?zone=shop.example");
+  await see("old MX added: 10 gone.shop.example.");
   await page.getByRole("link", { name: "serial" }).first().click();
   await see("MX 10 gone.shop.example.", page.getByRole("dialog"));
   await confirm("Close");
@@ -214,8 +219,19 @@ test("the map shows a killed node, and the page survives it", async (t) => {
   await see(/are still answered, and can be changed\. Another node failure is not tolerated/);
   await see("2 of 3", card("Nodes"));
   await look("overview-broken");
-  await card("Problems").locator("li", { hasText: "A node is unreachable" }).getByRole("link").click();
+  await card("Problems")
+    .locator("li", { hasText: "A node is unreachable" })
+    .getByRole("link", { name: "Show" })
+    .click();
   await see(/start the node/i, page.locator(".remedy:focus"));
+  assert.equal(await page.locator(".remedy:focus code").textContent(), "swarmctl node remove n3");
+  const [manual] = await Promise.all([
+    context.waitForEvent("page"),
+    page.locator(".remedy:focus").getByRole("link", { name: "Read the manual" }).click(),
+  ]);
+  await manual.waitForURL(`${NODE}/manual/docs/cluster.md`);
+  await look("manual", manual);
+  await manual.close();
 
   const link = direct.getByRole("alert").getByRole("link", { name: "n1" });
   assert.equal(await link.getAttribute("href"), `${NODE}/#/swarm`);

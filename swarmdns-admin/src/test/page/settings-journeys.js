@@ -144,7 +144,7 @@ test("a reverse zone follows a forward zone, and the audit log lists the change"
   await saved();
   await see("PTR records follow the addresses in daily.example");
   await click("Audit log");
-  await see("2.0.192.in-addr.arpa edited");
+  await see("2.0.192.in-addr.arpa automatic PTR records configured");
   const own = await auditedSettings("2.0.192.in-addr.arpa.");
   assert.ok(own.some((text) => text.includes("127.0.0.1:")));
   for (const text of own) await see(text);

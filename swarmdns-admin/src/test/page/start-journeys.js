@@ -57,13 +57,17 @@ test("a link signs the user in, and the first view loads less than 200 kB", asyn
   });
   await api("POST", "zones", { name: "branch.example.", kind: "Slave", masters: ["127.0.0.1:1"] });
   await page.goto(LINK);
-  for (const text of ["more created", "in the last hour", "nothing can be restored"]) await see(text);
+  for (const text of ["more created", / since \d\d:\d\d$/, "nothing can be restored"]) await see(text);
   const [millis, bytes] = await page.evaluate(() => [
     performance.now(),
     performance.getEntries().reduce((sum, each) => sum + (each.transferSize ?? 0), 0),
   ]);
   t.diagnostic(`first view, including sign-in: ${bytes} bytes, ${Math.round(millis)} ms`);
   assert.ok(bytes < 200_000);
+  const fonts = await page.evaluate(async () =>
+    [...(await document.fonts.ready)].filter(({ status }) => status === "loaded").map(({ family }) => family),
+  );
+  assert.ok(fonts.includes("Inter"), `${fonts}`);
   assert.ok(!page.url().includes("swk"));
   await visit("zones");
   await see("branch.example");
@@ -88,7 +92,7 @@ test("all zones are sorted and searched, and DNSSEC records are not counted", { 
     await page.reload();
     await row.waitFor();
   }
-  assert.equal(await row.locator(".num").textContent(), "5");
+  assert.equal(await row.locator(".num").first().textContent(), "5");
 });
 
 test("an invited colleague sees only the chosen zones and the banner, until revoked", async () => {

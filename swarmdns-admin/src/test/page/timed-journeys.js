@@ -10,7 +10,7 @@ test("a temporary deletion is listed, and can be extended or reverted at once", 
   await api("POST", "zones", { name: "timed.example.", kind: "Native", zone: `${ZONE}\nvpn 3600 A 192.0.2.7\n` });
   await visit("zone?name=timed.example");
   await click(/^Delete vpn A /);
-  await click("Later or temporarily");
+  await click("Schedule");
   await page.getByLabel("Revert after").fill("10m");
   await page.getByRole("button", { name: "Preview" }).click();
   await see("the change is reverted, unless it is confirmed");
@@ -32,7 +32,7 @@ test("a temporary deletion is listed, and can be extended or reverted at once", 
 
 test("a scheduled change shows its timetable, and marks its records", async () => {
   await click(/^Delete vpn A /);
-  await click("Later or temporarily");
+  await click("Schedule");
   await page.getByLabel("Switch at").fill("2020-06-01T22:00");
   await page.getByLabel("Lower the TTL to").fill("1m");
   await page.getByRole("button", { name: "Preview" }).click();

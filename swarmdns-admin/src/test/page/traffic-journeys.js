@@ -25,7 +25,7 @@ test("the traffic of a zone leads to the deletion of a name that is still querie
   for (let i = 0; i < 10 && (await mark.count()) === 0; i++) await chart.press("ArrowLeft");
   await mark.first().waitFor();
   await page.getByText("Show as a table").click();
-  await page.getByRole("columnheader", { name: "No such name" }).waitFor();
+  await page.getByRole("columnheader", { name: "NXDOMAIN" }).waitFor();
   await look("traffic");
 });
 
@@ -45,7 +45,7 @@ test("the record table is sorted and filtered by usage", async () => {
   // The queried alias blog needs both addresses of www.
   assert.deepEqual(await page.locator(".records td.name").allTextContents(), ["@", "*.dev", "mail"]);
   await page.getByLabel("Filter by usage").selectOption("");
-  await click("Usage");
+  await click("Queries");
   await page.locator(".records tbody tr:last-child", { hasText: "192.0.2.80" }).waitFor();
   await api("DELETE", "zones/busy.example");
   await visit("zones");

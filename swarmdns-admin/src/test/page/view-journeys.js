@@ -66,7 +66,7 @@ test("a view is created with a warning, reordered, given an overlay and deleted"
   await page.getByLabel("Position").selectOption("Before office");
   await confirmAccess();
   await saved();
-  await see("not 10.1.2.0/24, 10.1.0.0/16", page.locator("tbody tr").first());
+  await see("10.1.0.0/16, except 10.1.2.0/24", page.locator("tbody tr").first());
 
   await click("Add zone to lab");
   await confirm("Next");

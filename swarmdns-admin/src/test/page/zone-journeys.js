@@ -20,7 +20,7 @@ async function add(name, kind, fields) {
 async function paste(text) {
   await formClosed();
   await click("Add record");
-  await type(/^Paste/, text);
+  await type(/paste a record/, text);
 }
 
 const formClosed = () => page.locator("form.editor").waitFor({ state: "detached" });
@@ -244,6 +244,7 @@ test("a zone is signed, and its DS record is copied", async () => {
   await showTab("DNSSEC");
   await click(/^Sign$/);
   await confirm("Sign");
+  await page.getByText("Show the DS record").click();
   const copied = [];
   for (const label of ["Key tag", "Algorithm", "Digest type", "Digest"]) {
     await page.getByRole("group", { name: label, exact: true }).getByRole("button").click();

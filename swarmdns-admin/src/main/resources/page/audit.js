@@ -1,15 +1,17 @@
 // The audit log, with filters that are kept in the URL.
 
 import { convert, get, query } from "./api.js";
-import { button, field, form, h, heading, put, table, zoneName } from "./dom.js";
+import { commentOf, HistoryReader } from "./change-text.js";
+import { button, field, form, h, heading, news, put, sheet, table, zoneName } from "./dom.js";
+import { settingText } from "./words.js";
 
 /** @import { Context, Values } from "./controls.js" */
 
 /**
  * @typedef {{ origin: string, serial: number, serial_before: number, rrsets_changed: number, created: boolean,
  *   deleted: boolean }} ZoneChange
- * @typedef {{ time_millis: string, author: string, node: string, comment: string, zones: ZoneChange[],
- *   settings: string[] }} Entry
+ * @typedef {{ time_millis: string, author: string, node: string, comment: string, request_id: string,
+ *   routine: boolean, zones: ZoneChange[], settings: string[] }} AuditEntry
  */
 
 const ENTRIES_MIN = 50;
@@ -20,39 +22,74 @@ const ENTRIES_MAX = 10_000;
 /** One entry can describe thousands of zones or settings. */
 const LINES_SHOWN_MAX = 5;
 
-const TIME = new Intl.DateTimeFormat("en-GB", { dateStyle: "medium", timeStyle: "long" });
+/** The records of a change are read with two requests, so only the newest changes show them. */
+const DESCRIBED_MAX = 50;
 
-/** @param {ZoneChange} zone */
-function zoneChange(zone) {
+const DAY = new Intl.DateTimeFormat("en-GB", { dateStyle: "full" });
+const TIME = new Intl.DateTimeFormat("en-GB", { timeStyle: "medium" });
+const TIME_ZONE = TIME.resolvedOptions().timeZone;
+
+/**
+ * @param {ZoneChange} zone
+ * @param {(() => Promise<unknown>) | false} describe returns the changed records
+ */
+function zoneChange(zone, describe) {
   if (zone.deleted) return [zoneName(zone), " deleted"];
-  const verb = (zone.created && "created") || (zone.rrsets_changed > 0 ? "edited" : "replaced");
-  const link = (/** @type {object} */ place, /** @type {unknown} */ text) =>
-    h("a.link", { href: `#/zone${query({ name: zone.origin, ...place })}` }, text);
-  // Only an edit with a new serial has a diff in the history.
-  const hasDiff = verb === "edited" && zone.serial !== zone.serial_before;
-  const change = link({ tab: "history", serial: hasDiff ? zone.serial : undefined }, `serial ${zone.serial}`);
-  return [link({}, zoneName(zone)), ` ${verb}, `, change];
+  const verb = (zone.created && "created") || (zone.rrsets_changed > 0 ? "changed" : "replaced");
+  const href = (/** @type {object} */ place) => `#/zone${query({ name: zone.origin, ...place })}`;
+  // Only a change with a new serial has a diff in the history.
+  const hasDiff = verb === "changed" && zone.serial !== zone.serial_before;
+  const text = h("span", verb);
+  if (hasDiff && describe) describe().then((records) => put(text, records));
+  return [
+    h("a.zone-link", { href: href({}) }, zoneName(zone)),
+    " ",
+    text,
+    " ",
+    h(
+      "a.serial",
+      { href: href({ tab: "history", serial: hasDiff ? zone.serial : undefined }) },
+      `serial ${zone.serial}`,
+    ),
+  ];
 }
 
-/** @param {Entry} entry */
-function row({ time_millis, author, node, comment, zones, settings }) {
-  const lines = [...zones.map(zoneChange), ...new Set(settings)].map((line) => h("div", line));
+/**
+ * @param {AuditEntry} entry
+ * @param {HistoryReader | false} history
+ */
+function row({ time_millis, author, node, comment, request_id, zones, settings }, history) {
+  const changes = zones.map((zone) =>
+    zoneChange(zone, history && zones.length === 1 && (() => history.describeAudited(zone, request_id))),
+  );
+  const lines = [...changes, ...new Set(settings.map(settingText))].map((line) => h("div", line));
   const rest = lines.splice(LINES_SHOWN_MAX);
   return [
     TIME.format(Number(time_millis)),
-    [author, node && h("p.help", `via ${node}`)],
+    [author, node && [" ", h("span.help", `via ${node}`)]],
     [
       lines,
       rest.length > 0 && h("details", h("summary", `${rest.length} more`), rest),
-      comment && h("p.help", comment),
+      comment && h("p.help", commentOf({ comment })),
     ],
   ];
+}
+
+/** @param {AuditEntry[]} entries */
+function entryTable(entries) {
+  const history = new HistoryReader(DESCRIBED_MAX);
+  const rows = entries.map((entry, i) => row(entry, i < DESCRIBED_MAX && history));
+  const list = table(["Time.state.soft", "Author.name", "Change"], rows, "stacked.audit");
+  const days = entries.map(({ time_millis }) => DAY.format(Number(time_millis)));
+  for (const [i, element] of [...list.tBodies[0].rows].entries())
+    if (days[i] !== days[i - 1]) element.before(h("tr.day", h("th", { colspan: 3, scope: "rowgroup" }, days[i])));
+  return sheet(list);
 }
 
 /**
  * @param {Values} filters the dates are in the browser's time zone, and both are inclusive
  * @param {number} limit
- * @returns {Promise<{ entries: Entry[], more: boolean }>}
+ * @returns {Promise<{ entries: AuditEntry[], more: boolean, unreachable_groups: number[] }>}
  */
 async function read({ zone, author, from, until }, limit) {
   const request = {
@@ -69,16 +106,17 @@ async function read({ zone, author, from, until }, limit) {
 export async function audit({ parameters, again }) {
   const list = h("div");
   const load = async (/** @type {number} */ limit) => {
-    const { entries, more } = await read(parameters, limit);
+    const { entries, more, unreachable_groups } = await read(parameters, limit);
     const earlier =
       limit < ENTRIES_MAX
         ? button("Earlier entries", () => load(Math.min(2 * limit, ENTRIES_MAX)))
         : "To see earlier entries, narrow the filters.";
     put(
       list,
-      entries.length > 0
-        ? table(["Time.state.soft", "Author.name", "Change"], entries.map(row), "stacked")
-        : h("p.soft", "No matching entries."),
+      news(
+        unreachable_groups.map((group) => `Placement group ${group} is unreachable, so its entries may be missing.`),
+      ),
+      entries.length > 0 ? entryTable(entries) : h("p.soft", "No matching entries."),
       more && h("p.more", earlier),
     );
   };
@@ -91,10 +129,10 @@ export async function audit({ parameters, again }) {
     "filters",
     apply,
     field("Zone", "zone", { value: parameters.zone, placeholder: "all zones" }),
-    field("Author", "author", { value: parameters.author, placeholder: "exact name or TSIG key" }),
+    field("Author", "author", { value: parameters.author, placeholder: "name or TSIG key" }),
     field("From", "from", { value: parameters.from, type: "date" }),
     field("Until", "until", { value: parameters.until, type: "date" }),
     h("button", { id: "filter-audit" }, "Filter"),
   );
-  return [h("div.head", heading("Audit log")), filters, list];
+  return [h("div.head", heading("Audit log"), h("p.summary", `Time zone: ${TIME_ZONE}`)), filters, list];
 }

@@ -11,14 +11,17 @@ const STEPS = 1000;
 const MINUTE = 60_000;
 const DAY = 1440 * MINUTE;
 
-/** The axis is logarithmic, because recent backups are denser. It is linear within this fraction of its span. */
-const LINEAR_FRACTION = 1 / 400;
+/** The axis is logarithmic, because recent backups are denser. It is nearly linear within this time before now. */
+const LINEAR_MILLIS = 120 * MINUTE;
 
 /** @type {[ageMillis: number, label: string][]} */
 const TICKS = [
   [MINUTE / 6, "10 s ago"],
   [MINUTE, "1 min ago"],
+  [5 * MINUTE, "5 min ago"],
+  [15 * MINUTE, "15 min ago"],
   [60 * MINUTE, "1 hour ago"],
+  [360 * MINUTE, "6 hours ago"],
   [DAY, "1 day ago"],
   [7 * DAY, "1 week ago"],
   [30 * DAY, "1 month ago"],
@@ -75,12 +78,12 @@ export class BackupTimeline {
   /** @param {number} time */
   #positionOf(time) {
     const age = Math.min(Math.max(this.#now - time, 0), this.#span);
-    return 1 - Math.log1p(age / this.#span / LINEAR_FRACTION) / Math.log1p(1 / LINEAR_FRACTION);
+    return 1 - Math.log1p(age / LINEAR_MILLIS) / Math.log1p(this.#span / LINEAR_MILLIS);
   }
 
   /** Rounds up to a whole second, so that the left end selects the oldest backup. @param {number} position */
   #timeAt(position) {
-    const age = this.#span * LINEAR_FRACTION * Math.expm1((1 - position) * Math.log1p(1 / LINEAR_FRACTION));
+    const age = LINEAR_MILLIS * Math.expm1((1 - position) * Math.log1p(this.#span / LINEAR_MILLIS));
     return Math.min(1000 * Math.ceil((this.#now - age) / 1000), this.#now);
   }
 

@@ -1,7 +1,7 @@
 // The table of the backup view that shows the state and the contents of each node's vault and each external vault.
 
 import { copyable, dot, h, table } from "./dom.js";
-import { count, moment, number, sentence, when } from "./words.js";
+import { count, moment, sentence, when } from "./words.js";
 
 /** @import { Backups, Status } from "./api-types.js" */
 /** @import { BackupHistory, KeptBackup } from "./backup-periods.js" */
@@ -9,12 +9,10 @@ import { count, moment, number, sentence, when } from "./words.js";
 /**
  * A vault can hold fewer backups than the cluster, and then restores a shorter period.
  * @param {KeptBackup[]} held
- * @param {number} total
  */
-function contentsOf(held, total) {
+function contentsOf(held) {
   const oldest = Math.min(...held.map(({ time_millis }) => Number(time_millis)));
-  const amount = held.length < total ? `${number(held.length)} of ${count(total, "backup")}` : count(total, "backup");
-  return `${amount}, since ${moment(oldest)}`;
+  return `${count(held.length, "backup")}, since ${moment(oldest)}`;
 }
 
 /**
@@ -66,11 +64,11 @@ export function vaultTable(all, history, status) {
       nodes.some(({ metadata }) => metadata.name === name) ? "Node" : "External",
       fault ? [dot("wrong"), sentence(fault)] : [dot(wasRead ? "" : "waits"), wasRead ? "Good" : "Not verified yet"],
       wasRead ? when(state.read_millis) : "never",
-      held.length > 0 && contentsOf(held, backups.filter(({ node }) => !node).length),
+      held.length > 0 && contentsOf(held),
     ];
   });
   return [
-    table(["Vault.name", "Kind.soft.state", "State", "Last read in full", "Contents"], rows, "stacked"),
+    table(["Vault.name", "Kind.soft.state.wide", "State", "Last read in full.wide", "Contents.soft"], rows, "stacked"),
     h(
       "p.help.more",
       "Every vault is checked for missing objects each hour, and by default read in full each week. ",
@@ -79,7 +77,8 @@ export function vaultTable(all, history, status) {
     rows.every(([, kind]) => kind === "Node") && [
       h(
         "p",
-        "To survive the loss of all nodes, list a directory or an S3 bucket in the configuration file of every node:",
+        dot("waits"),
+        "There is no external vault. To survive the loss of all nodes, list a directory or an S3 bucket in the configuration file of every node:",
       ),
       copyable("backup: {vaults: [/mnt/backups/dns]}"),
     ],

@@ -7,7 +7,7 @@ import { BackupTimeline } from "./backup-timeline.js";
 import { vaultTable } from "./backup-vaults.js";
 import { followStatus } from "./cluster-state.js";
 import { button, copyable, dot, h, heading, news, panel, table, update } from "./dom.js";
-import { concernsBackups, isFailure, problemDetails, problemId } from "./problems.js";
+import { concernsBackups, isFailure, problemId, problemPanel } from "./problems.js";
 import { count, number, sentence, when } from "./words.js";
 
 /** @import { Backups, Problem, Saved, Status } from "./api-types.js" */
@@ -36,17 +36,24 @@ const unsavedOf = ({ groups, files }) =>
 /**
  * @param {Backups} all
  * @param {Problem[]} problems
+ * @returns {{ shape: string, title: string, summary?: string }}
  */
 function verdict(all, problems) {
-  if (all.recipients.length === 0) return "Backups are not set up";
-  if (unsavedOf(all).length > 0) return "Some data is not backed up";
+  if (all.recipients.length === 0) return { shape: "waits", title: "Backups are not set up" };
+  if (unsavedOf(all).length > 0) return { shape: "wrong", title: "Some data is not backed up" };
   const failure = problems.find(isFailure);
-  if (failure) return failure.title;
+  if (failure) return { shape: "wrong", title: failure.title };
   const saved = all.groups.flatMap((group) => group.saved ?? []).filter(({ asked }) => asked >= all.asked);
-  if (saved.length < all.groups.length) return "A backup is in progress";
+  if (saved.length < all.groups.length) return { shape: "unknown", title: "A backup is in progress" };
   const time = Math.min(...saved.map(({ time_millis }) => Number(time_millis)));
   const regions = Math.min(...saved.map(({ regions }) => regions));
-  return `Zones backed up ${when(time)}, with copies in ${count(regions, "region")}`;
+  const warning = problems.find(({ severity }) => severity !== "INFO");
+  const journal = problems.some(({ code }) => code === "journal") ? "" : " The journal has every later change.";
+  return {
+    shape: warning ? "waits" : "",
+    title: warning?.title ?? "All zones are backed up",
+    summary: `The last backup was made ${when(time)}, and copied to ${count(regions, "region")}.${journal}`,
+  };
 }
 
 /** @param {Drill | undefined} drill */
@@ -76,22 +83,19 @@ function lastDrill(drill) {
 }
 
 /** @param {Backups} all */
-const latestTable = ({ groups, files }) =>
-  table(
-    ["Contents.name", "Backed up", "Last change in journal.wide", "Stored on", "Size.num.wide"],
-    [
-      ...groups.map(({ group, saved, journal }) => row(groupName(group), saved, journal)),
-      ...files.map(({ node, saved }) => row(`Files of ${node}`, saved)),
-    ],
-    "stacked",
-  );
+function latestTable({ groups, files }) {
+  const columns = ["Contents.name", "Backed up", "Last change in journal.wide", "Stored on.soft", "Size.num.wide"];
+  const zoneRows = groups.map(({ group, saved, journal }) => row(groupName(group), saved, journal));
+  const fileRows = files.map(({ node, saved }) => row(`Files of ${node}`, saved));
+  return [
+    table(columns, zoneRows, "stacked"),
+    files.length > 0 && h("details", h("summary", "The files of the nodes"), table(columns, fileRows, "stacked")),
+  ];
+}
 
 /** @param {() => Promise<void>} reload */
 const setUp = (reload) => [
-  h(
-    "p",
-    "QuantumBackup encrypts every backup. It starts once an owner adds a recipient, who holds a key to decrypt them.",
-  ),
+  h("p", "Every backup is encrypted. Backups start once an owner adds a recipient, who holds a key to decrypt them."),
   isOwner() && [
     button("Set up backups", () => addRecipient(reload), "main"),
     h("p", "Alternatively, one command creates a key, makes the first backup and tests it:"),
@@ -101,7 +105,8 @@ const setUp = (reload) => [
 
 /** @param {Context} context */
 export async function backups({ signal }) {
-  const [title, action, alerts, vaults, rest] = [heading(), h("div.push"), h("div"), h("div"), h("div.panel")];
+  const [title, summary, action] = [heading(), h("p.summary"), h("div.push")];
+  const [alerts, vaults, rest] = [h("div.panel"), h("div"), h("div.panel")];
   const timeline = new BackupTimeline();
   const moments = panel("Restorable moments", timeline.element);
   const overview = h("div.panel", moments, panel("Vaults", vaults));
@@ -133,24 +138,20 @@ export async function backups({ signal }) {
     const all = await get("backups");
     const isSetUp = all.recipients.length > 0;
     const problems = isSetUp ? status.problems.filter(concernsBackups) : [];
-    const [failures, warnings] = [problems.filter(isFailure), problems.filter((each) => !isFailure(each))];
-    update(title, verdict(all, problems));
+    const state = verdict(all, problems);
+    update(title, dot(state.shape), state.title);
+    update(summary, state.summary);
     update(action, isOwner() && isSetUp && button("Back up now", () => send("POST", "backups").then(load), "main"));
-    update(
-      alerts,
-      news([...unsavedOf(all), ...failures.map(problemDetails)], "wrong"),
-      news(warnings.map(problemDetails)),
-    );
+    update(alerts, news(unsavedOf(all), "wrong"), problemPanel(problems));
     overview.hidden = !isSetUp;
     update(
       rest,
       isSetUp
         ? [
-            panel("Restore drill", lastDrill(all.drill)),
             panel("Latest backups", latestTable(all)),
-            recipientSection(all.recipients, load),
+            h("div.halves", panel("Restore drill", lastDrill(all.drill)), recipientSection(all.recipients, load)),
           ]
-        : setUp(load),
+        : panel("QuantumBackup", setUp(load)),
     );
     const key = JSON.stringify([all.groups.map(({ saved }) => saved), all.drill, all.vaults, problemKey(status)]);
     if (isSetUp && key !== historyKey) loadHistory(all, key);
@@ -163,7 +164,7 @@ export async function backups({ signal }) {
     status = next;
     if (differs) load().catch((error) => update(alerts, h("p.problem", error.message)));
   });
-  return [h("div.head", title, action, h("div.facts", "QuantumBackup")), alerts, overview, rest];
+  return [h("div.head", title, summary, action), alerts, overview, rest];
 }
 
 /** @param {Status} status */

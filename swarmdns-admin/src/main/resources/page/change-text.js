@@ -1,8 +1,8 @@
 // Describes a change of a zone in one line, such as "www A 192.0.2.80 → 192.0.2.99".
 
-import { get, zonePath } from "./api.js";
+import { get, query, zonePath } from "./api.js";
 import { h } from "./dom.js";
-import { count, relative, unicodeName } from "./words.js";
+import { count, localTimes, relative, unicodeName } from "./words.js";
 
 /**
  * @typedef {{ lines: string[] }} Plan
@@ -92,5 +92,46 @@ export async function describeChange(origin, entry) {
   const records = describeRecords(origin, plan);
   if (records) return records;
   if (plan.lines.some((line) => /^.; automatic PTR/.test(line))) return "automatic PTR records configured";
-  return entry.comment.startsWith("timed change ") ? "no records changed" : "comments or disabled records changed";
+  const hasNotes = linesOf(plan).length > 0 && !entry.comment.startsWith("timed change ");
+  return hasNotes ? "comments or disabled records changed" : "no records changed";
+}
+
+/**
+ * The cluster writes the start of a timed change's comment, which can have a time.
+ * @param {{ comment: string }} entry
+ */
+export const commentOf = ({ comment }) => (comment.startsWith("timed change ") ? localTimes(comment) : comment);
+
+/** Reads changes from the histories of zones, which decide whether the user may see the records. */
+export class HistoryReader {
+  /** @type {Map<string, Promise<{ entries: HistoryEntry[] }>>} */
+  #histories = new Map();
+  #length;
+
+  /** @param {number} length the number of a zone's newest changes that can be described */
+  constructor(length) {
+    this.#length = length;
+  }
+
+  /**
+   * @param {string} origin
+   * @param {(entry: HistoryEntry) => boolean} isWanted
+   */
+  async describe(origin, isWanted) {
+    const path = `${zonePath(origin)}/history${query({ page_size: this.#length })}`;
+    const history = this.#histories.get(origin) ?? get(path).catch(() => ({ entries: [] }));
+    this.#histories.set(origin, history);
+    const entry = (await history).entries.find(isWanted);
+    if (!entry) return "changed";
+    return describeChange(origin, entry);
+  }
+
+  /**
+   * A serial alone may identify a change of a later zone with the same name.
+   * @param {{ origin: string, serial: number }} zone
+   * @param {string} requestId
+   */
+  describeAudited({ origin, serial }, requestId) {
+    return this.describe(origin, (each) => each.serial === serial && each.request_id === requestId);
+  }
 }

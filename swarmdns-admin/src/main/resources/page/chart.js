@@ -11,8 +11,9 @@ const MINUTE = 60_000;
 const DAY = 1440 * MINUTE;
 const COLUMN_PIXELS_MIN = 6;
 const TICK_PIXELS_MIN = 84;
-const RATE_TICK_PIXELS_MIN = 30;
+const RATE_TICK_PIXELS_MIN = 45;
 const TICK_MINUTES = [1, 2, 5, 10, 15, 30, 60, 120, 180, 360, 720, ...[1, 2, 4, 7, 14, 28].map((n) => n * 1440)];
+const MARK_PIXELS_MIN = 12;
 const TABLE_ROWS_MAX = 60;
 
 /** A few queries at the start of an interval would otherwise appear as a peak. */
@@ -24,8 +25,8 @@ const PER_SECOND_PEAK_MIN = 300;
 /** The layers from the top down, each with the responses that it includes. */
 const LAYERS = [
   { id: "answered", label: "Answered", responses: ["noerror", "referral", "truncated"] },
-  { id: "nodata", label: "No such type", responses: ["nodata"] },
-  { id: "nxdomain", label: "No such name", responses: ["nxdomain"] },
+  { id: "nodata", label: "NODATA", responses: ["nodata"] },
+  { id: "nxdomain", label: "NXDOMAIN", responses: ["nxdomain"] },
   { id: "failed", label: "Refused, failed or dropped", responses: ["refused", "servfail", "other", "dropped"] },
 ];
 
@@ -121,6 +122,14 @@ function band(id, points) {
   );
 }
 
+/** Lets one mark stand for the changes that follow it closely. */
+function spaced(positions) {
+  const kept = [];
+  for (const x of positions.toSorted((a, b) => a - b))
+    if (kept.length === 0 || x - kept.at(-1) >= MARK_PIXELS_MIN) kept.push(x);
+  return kept;
+}
+
 export class Plot {
   #traffic;
   #height;
@@ -194,18 +203,19 @@ export class Plot {
         ),
       ]),
       LAYERS.map(area),
-      timeTicks(from, to, (right - MARGIN.left) / TICK_PIXELS_MIN).map(([time, label]) => [
-        svg("line.tick", { x1: x(time), x2: x(time), y1: bottom, y2: bottom + 4 }),
-        x(time) < right - 22 && svg("text.middle", { x: x(time), y: bottom + 18 }, label),
-      ]),
-      changesOf(this.#traffic).map(({ time_millis }) => {
-        const cx = Math.min(x(time_millis), right);
-        return svg(
+      timeTicks(from, to, (right - MARGIN.left) / TICK_PIXELS_MIN)
+        .filter(([time]) => x(time) < right - 22)
+        .map(([time, label]) => [
+          svg("line.tick", { x1: x(time), x2: x(time), y1: bottom, y2: bottom + 4 }),
+          svg("text.middle", { x: x(time), y: bottom + 18 }, label),
+        ]),
+      spaced(changesOf(this.#traffic).map(({ time_millis }) => Math.min(x(time_millis), right))).map((cx) =>
+        svg(
           "g.change",
           svg("line", { x1: cx, x2: cx, y1: MARGIN.top, y2: bottom }),
           svg("circle", { cx, cy: MARGIN.top, r: 3.5 }),
-        );
-      }),
+        ),
+      ),
       this.#cursor,
     );
   }
@@ -227,7 +237,8 @@ export class Plot {
     const column = this.#columns[this.#selected];
     const x = this.#x((column.from + column.to) / 2);
     // A mark is wider than a narrow column.
-    const isNear = (change) => column.changes.includes(change) || Math.abs(this.#x(change.time_millis) - x) <= 5;
+    const isNear = (change) =>
+      column.changes.includes(change) || Math.abs(this.#x(change.time_millis) - x) <= MARK_PIXELS_MIN;
     put(this.#tip, details(column, changesOf(this.#traffic).filter(isNear), this.#unit));
     const [width, room] = [this.#tip.offsetWidth, this.element.clientWidth];
     this.#tip.style.left = `${Math.max(0, Math.min(x > room / 2 ? x - 12 - width : x + 12, room - width))}px`;
@@ -266,5 +277,4 @@ export function legend(traffic) {
   );
 }
 
-export const chart = (traffic) =>
-  h("div.chart.card", new Plot(HEIGHT).show(traffic), legend(traffic), asTable(traffic));
+export const chart = (traffic) => [new Plot(HEIGHT).show(traffic), legend(traffic), asTable(traffic)];

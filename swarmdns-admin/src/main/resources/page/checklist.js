@@ -1,36 +1,48 @@
 // The production checklist: the checks of swarmctl doctor, with the command that fixes each finding.
 
 import { get } from "./api.js";
-import { section } from "./controls.js";
 import { button, copyable, dot, h, heading, put } from "./dom.js";
 import { count, sentence } from "./words.js";
 
 /** @typedef {{ title: string, state: string, findings: { text: string, command: string }[] }} Check */
 
-/** @type {Record<string, { label: string, shape: string }>} */
+/** @type {Record<string, { label: string, shape: string }>} in the order of the list */
 const STATES = {
-  PASSED: { label: "Passed", shape: "" },
-  WARNING: { label: "Warning", shape: "waits" },
   FAILED: { label: "Failed", shape: "wrong" },
+  WARNING: { label: "Warning", shape: "waits" },
   UNKNOWN: { label: "Unknown", shape: "unknown" },
+  PASSED: { label: "Passed", shape: "" },
 };
+
+/** The Cluster view lists all problems, so a long list of findings is folded. */
+const FINDINGS_SHOWN_MAX = 3;
 
 /** @param {Check} check */
 function item({ title, state, findings }) {
   const { label, shape } = STATES[state] ?? STATES.UNKNOWN;
-  return section(
-    title,
-    h("span", dot(shape), label),
-    findings.map(({ text, command }, i) => [
-      h("p", sentence(text)),
-      command && command !== findings[i + 1]?.command && copyable(command),
-    ]),
+  const lines = findings.map(({ text, command }, i) => [
+    h("p.soft", sentence(text)),
+    command && command !== findings[i + 1]?.command && copyable(command),
+  ]);
+  const rest = lines.splice(FINDINGS_SHOWN_MAX);
+  return h(
+    "li",
+    dot(shape),
+    h(
+      "div",
+      h("div.title", h("h2", title), h("span.soft", label)),
+      lines,
+      rest.length > 0 && h("details", h("summary", count(rest.length, "more finding")), rest),
+    ),
   );
 }
 
+/** @param {Check} check */
+const rank = ({ state }) => Object.keys(STATES).indexOf(state in STATES ? state : "UNKNOWN");
+
 /** The checks can take several seconds, so the view appears before their results. */
 export function checklist() {
-  const [summary, list] = [h("div.facts", { role: "status" }), h("div")];
+  const [summary, list] = [h("div.summary", { role: "status" }), h("div")];
   const repeat = button("Check again", run);
   async function run() {
     repeat.disabled = true;
@@ -41,12 +53,12 @@ export function checklist() {
       const { checks } = await get("doctor");
       const passed = checks.filter(({ state }) => state === "PASSED").length;
       put(summary, `${passed} of ${count(checks.length, "check")} passed`);
-      put(list, checks.map(item));
+      put(list, h("div.card", h("ul.items.checks", checks.toSorted((a, b) => rank(a) - rank(b)).map(item))));
     } catch (error) {
       put(summary, h("p.problem", `The checks could not be run: ${/** @type {Error} */ (error).message}`));
     }
     repeat.disabled = false;
   }
   run();
-  return [h("div.head", heading("Production checklist"), h("div.push", repeat), summary), list];
+  return [h("div.head", heading("Production checklist"), summary, h("div.push", repeat)), list];
 }

@@ -4,7 +4,7 @@
 import { events } from "./api.js";
 import { obstacle } from "./banner.js";
 import { isFailure, isFaultOf } from "./problems.js";
-import { count, when } from "./words.js";
+import { count, number, when } from "./words.js";
 
 /** @import { NodeStatus, Problem, Status, Trail } from "./api-types.js" */
 
@@ -21,7 +21,7 @@ import { count, when } from "./words.js";
  * @property {boolean} isSilent
  * @property {string} seen when a silent node was last heard, unless that was moments ago
  * @property {number | undefined} lag the committed changes that the node has not applied
- * @property {number | undefined} rate queries per second
+ * @property {number | undefined} rate queries per second from clients
  */
 
 /**
@@ -90,6 +90,21 @@ function rateOf(name, counter) {
 }
 
 /**
+ * A node also counts the queries that its peers relay to it, which those peers have already counted.
+ * @param {string} name
+ */
+function clientRateOf(name) {
+  const total = rateOf(name, ({ queries }) => queries);
+  if (total === undefined) return undefined;
+  const answers = (/** @type {Status} */ { trails }) => trails.find(({ node }) => node === name)?.answers;
+  const relayed = [...reports.keys()].reduce((sum, peer) => sum + (rateOf(peer, answers) ?? 0), 0);
+  return Math.max(0, total - relayed);
+}
+
+/** @param {number} rate relayed queries per second */
+export const routeRate = (rate) => `${rate < 1 ? "<1" : number(rate)}/s`;
+
+/**
  * @param {NodeStatus} node
  * @param {number} lag
  * @param {Problem[]} problems
@@ -108,6 +123,7 @@ function condition({ liveness, digest_differs, draining, metadata }, lag, proble
 
 /** @param {NodeStatus} node */
 function roleOf({ role, vote }) {
+  if (role === "BACKUP" && !["LEADER", "VOTER"].includes(vote)) return "backup node";
   const voting = { LEADER: "leader", VOTER: "voter" }[vote] ?? "non-voting";
   return role === "PRIMARY" ? voting : `${role.toLowerCase()}, ${voting}`;
 }
@@ -135,7 +151,7 @@ export const nodesOf = (status) =>
       isSilent,
       seen: isSilent && silentMillis > 60_000 ? `last seen ${when(Date.now() - silentMillis)}` : "",
       lag: isSilent ? undefined : lag,
-      rate: rateOf(name, ({ queries }) => queries),
+      rate: clientRateOf(name),
     };
   });
 

@@ -143,6 +143,9 @@ export function table(columns, rows, kind = "") {
   );
 }
 
+/** Frames a table that has no heading of its own. */
+export const sheet = (...content) => h("div.sheet", content);
+
 export const panel = (title, ...content) => h("section.panel", h("h2", title), content);
 
 export const heading = (...content) => h("h1", { tabindex: -1 }, content);

@@ -1,7 +1,7 @@
-// The problems that the zone check finds, above the tabs of a zone and as hints beside the records.
+// The problems that the zone check finds, in a list beside the tabs of a zone and as hints beside the records.
 
 import { get, mayEdit, query, zonePath } from "./api.js";
-import { button, h, put } from "./dom.js";
+import { button, dot, h, put } from "./dom.js";
 import { count, problemText, relative, zoneSentence } from "./words.js";
 import { CHECKED_RECORDS_MAX } from "./zone-troubles.js";
 
@@ -11,8 +11,6 @@ import { CHECKED_RECORDS_MAX } from "./zone-troubles.js";
  * @typedef {{ origin: string, serial: number, records: number }} CheckedZone
  * @typedef {{ owner: string, type: string, data: string, rrset: { entries: { data: string }[] } }} StoredRecord
  */
-
-const LISTED_MAX = 3;
 
 /**
  * @param {Finding} finding
@@ -35,7 +33,7 @@ export const isAbout = (finding, { owner, type, data, rrset: { entries } }) =>
   (entries.find((entry) => isSameData(entry, finding)) ?? entries[0]).data === data;
 
 export class Findings {
-  element = h("section.findings", { "aria-label": "Problems" });
+  element = h("details.findings");
   /** @type {Finding[]} */
   #all = [];
   #origin = "";
@@ -57,7 +55,7 @@ export class Findings {
   async show(zone) {
     if (zone.serial === this.#serial) return;
     this.#serial = zone.serial;
-    if (zone.records > CHECKED_RECORDS_MAX) this.#draw(zone, [], "This large zone is checked only on request.");
+    if (zone.records > CHECKED_RECORDS_MAX) this.#draw(zone, [], "Checked only on request");
     else await this.#check(zone, {});
   }
 
@@ -73,11 +71,12 @@ export class Findings {
     );
     if (turn !== this.#checks) return;
     this.element.classList.remove("pending");
-    const scope = options.external ? "including the delegation and outside targets" : "in the records";
+    const scope = options.external ? ", including other servers" : "";
     this.#draw(
       zone,
       findings ?? [],
-      message ?? `${more ? "At least " : ""}${count(findings.length, "finding")} ${scope}.`,
+      message ??
+        `${more ? "At least " : ""}${findings.length > 0 ? count(findings.length, "finding") : "No findings"}${scope}`,
     );
   }
 
@@ -93,20 +92,20 @@ export class Findings {
     const items = findings.map((each) =>
       h("div.finding", h("code", `${relative(each.owner, zone.origin)} ${each.type}`), hint(each, zone.origin)),
     );
+    const shape = findings.some(({ severity }) => severity === "ERROR") ? "wrong" : "waits";
     this.element.classList.toggle("found", findings.length > 0);
     put(
       this.element,
+      h("summary", findings.length > 0 && dot(shape), summary),
       h(
-        "div.title",
-        h("p", summary),
+        "div.card",
+        items,
         h(
-          "span.push",
-          button("Check now", () => this.#check(zone, {}), "bare"),
-          mayEdit() && button("Check with other servers", () => this.#check(zone, { external: true }), "bare"),
+          "div.push",
+          button("Check now", () => this.#check(zone, {})),
+          mayEdit() && button("Check with other servers", () => this.#check(zone, { external: true })),
         ),
       ),
-      items.slice(0, LISTED_MAX),
-      items.length > LISTED_MAX && h("details", h("summary", "Further findings"), items.slice(LISTED_MAX)),
     );
     if (differs) this.#changed();
   }

@@ -130,8 +130,12 @@ export function protection(zone, reload) {
     [
       (protect || locks.length > 0) && isOwner() && button("Suspend a guard", suspend),
       (protect ? mayEdit() : isOwner()) && zone.primaries.length === 0 && button("Lock records", lock),
+      toggle,
     ],
-    h("p", toggle, ` Refuse mass deletions, and changes that break answers used ${period}.`),
+    h(
+      "p",
+      `${protect ? "The guards refuse" : "When it is on, the guards refuse"} mass deletions, and changes that break answers used ${period}.`,
+    ),
     exempt.length > 0 && h("p.soft", `Exempt keys: ${exempt.join(", ")}`),
     zone.guards?.suspensions.map(({ guard, time_millis }) =>
       h(

@@ -185,7 +185,7 @@ export async function keys({ again }) {
     ),
     api &&
       list(
-        "People",
+        "Browser sessions",
         none("An invitation gives a colleague access in the browser", "kim@example.org"),
         false,
         ["Name.name", "Access", "Expires.wide"],
@@ -223,7 +223,7 @@ export async function keys({ again }) {
       ),
     tsigPanel,
     list(
-      "Grants for queries, zone transfers, updates and NOTIFY",
+      "Grants",
       none("A grant allows an operation for a network or a TSIG key", "transfer example.org from 192.0.2.53"),
       button("New grant", () => newGrant(again)),
       ["Client", "Operation", "Scope"],

@@ -39,7 +39,8 @@ const TABS = {
 const main = document.querySelector("main");
 const find = document.querySelector(".find input");
 const menu = document.querySelector(".menu");
-const unreachable = h("span.badge");
+let nodesDown = 0;
+const downBadge = () => nodesDown > 0 && [" ", dot("wrong"), h("span", `${nodesDown} down`)];
 let shown = new AbortController();
 
 /** Earlier releases had separate views for the settings and the traffic of a zone. Their bookmarks lead to the tabs. */
@@ -49,6 +50,19 @@ function followOldAddress() {
   if (path === "zone-settings") history.replaceState(null, "", `#/zone${query({ name, tab: "settings" })}`);
   if (path === "traffic" && zone)
     history.replaceState(null, "", `#/zone${query({ name: zone, tab: "traffic", since })}`);
+}
+
+/** @param {string} name the name of the current view */
+function showTabs(name) {
+  update(
+    document.querySelector("nav"),
+    (seesAll() ? Object.keys(TABS) : ["overview", "zones", "steering"]).map((tab) =>
+      h("a", { href: `#/${tab}`, "aria-current": tab === (PARENT_TABS[name] ?? name) && "page" }, [
+        TABS[tab],
+        tab === "swarm" && h("span.badge", downBadge()),
+      ]),
+    ),
+  );
 }
 
 /** Renders the current view. A view receives its parameters, a signal that aborts on leaving, and a redraw function. */
@@ -61,6 +75,8 @@ async function show() {
   shown.abort();
   shown = new AbortController();
   const { signal } = shown;
+  showTabs(name);
+  main.ariaBusy = "true";
   const content = await VIEWS.get(name)({ parameters, signal, again: show }).catch((error) => [
     heading("This view could not be loaded"),
     h("p.problem", error.message),
@@ -69,16 +85,8 @@ async function show() {
   // A control with an ID, such as a sort button, keeps the focus when it causes the view to be drawn again.
   const focused = document.activeElement.id;
   put(main, content);
+  main.ariaBusy = null;
   document.body.dataset.view = name;
-  put(
-    document.querySelector("nav"),
-    (seesAll() ? Object.keys(TABS) : ["overview", "zones", "steering"]).map((tab) =>
-      h("a", { href: `#/${tab}`, "aria-current": tab === (PARENT_TABS[name] ?? name) && "page" }, [
-        TABS[tab],
-        tab === "swarm" && unreachable,
-      ]),
-    ),
-  );
   document.title = `${TABS[name] ?? unicodeName(parameters.name ?? TABS[PARENT_TABS[name]])} · SwarmDNS`;
   if (document.activeElement !== find) {
     find.value = parameters.q ?? "";
@@ -98,7 +106,7 @@ function showAccount() {
     document.querySelector(".account"),
     h("a.soft", { href: "manual/", target: "_blank" }, "Manual"),
     h("span.soft.wide", name),
-    button("Sign out", signOut, "bare", `Sign out ${name}`),
+    button("Sign out", signOut, "bare.soft", `Sign out ${name}`),
   );
 }
 
@@ -134,8 +142,8 @@ function start() {
     }
   });
   events.addEventListener("swarm", ({ detail }) => {
-    const silent = detail.status.nodes.filter(({ liveness }) => liveness === "SILENT").length;
-    update(unreachable, silent > 0 && [" ", dot("wrong"), h("span", `${silent} down`)]);
+    nodesDown = detail.status.nodes.filter(({ liveness }) => liveness === "SILENT").length;
+    for (const badge of document.querySelectorAll(".top .badge")) update(badge, downBadge());
   });
   document.querySelector("header").hidden = false;
   show();

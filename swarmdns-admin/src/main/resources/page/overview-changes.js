@@ -1,19 +1,17 @@
 // The upcoming and recent changes on the overview. A user who is limited to some zones gets only those.
 
-import { get, query, seesAll, zonePath } from "./api.js";
-import { describeChange, describeRecords } from "./change-text.js";
+import { get, query, seesAll } from "./api.js";
+import { commentOf, describeRecords, HistoryReader } from "./change-text.js";
 import { h, zoneName } from "./dom.js";
-import { count, localTimes, number, relative, when } from "./words.js";
+import { count, number, relative, settingText, when } from "./words.js";
 import { ownZones } from "./zone-troubles.js";
 
 /** @import { ChangeMark, Zone } from "./api-types.js" */
-/** @import { HistoryEntry } from "./change-text.js" */
+/** @import { AuditEntry } from "./audit.js" */
 
 /**
  * @typedef {{ origin: string, lines: string[], rrsets: { owner: string, type: string }[],
  *   timetable: { event: string, time_millis: string }[] }} TimedChange
- * @typedef {{ time_millis: string, author: string, comment: string, request_id: string, routine: boolean,
- *   settings: string[], zones: { origin: string, serial: number, created: boolean, deleted: boolean }[] }} AuditEntry
  */
 
 const UPCOMING_MAX = 2;
@@ -21,8 +19,10 @@ const ROWS_MAX = 5;
 
 /** The cluster's routine changes share the audit log with those of people. */
 const AUDIT_ENTRIES = 50;
-
 const HISTORY_ENTRIES = 20;
+
+/** The audit log records these steps, but they change nothing that a reader of the overview looks for. */
+const INCIDENTAL = /^(signed in to the web page|a sign-in link for the web page|zone \S+ is in placement group)/;
 
 /**
  * @param {string} origin
@@ -63,41 +63,37 @@ async function upcoming() {
 }
 
 /**
- * Reads a change from the zone's history, which decides whether the user may see its records.
- * @param {string} origin
- * @param {(entry: HistoryEntry) => boolean} isWanted
+ * @param {AuditEntry} entry
+ * @param {HistoryReader} history
  */
-async function fromHistory(origin, isWanted) {
-  const path = `${zonePath(origin)}/history${query({ page_size: HISTORY_ENTRIES })}`;
-  const history = await get(path).catch(() => ({ entries: [] }));
-  const entry = history.entries.find(isWanted);
-  if (!entry) return "changed";
-  const text = await describeChange(origin, entry);
-  // Scheduling changes no records, but the cluster describes it in the comment.
-  return typeof text === "string" && entry.comment.startsWith("timed change ") ? localTimes(entry.comment) : text;
-}
-
-/** @param {AuditEntry} entry */
-async function auditRow({ time_millis, author, request_id, zones: [zone, ...others], settings }) {
+async function auditRow({ time_millis, author, comment, request_id, zones: [zone, ...others], settings }, history) {
   const note = `${author}, ${when(time_millis)}`;
   if (!zone)
-    return row(note, settings[0], settings.length > 1 && h("span.soft", ` and ${number(settings.length - 1)} more`));
+    return row(
+      note,
+      settingText(settings[0]),
+      settings.length > 1 && h("span.soft", ` and ${number(settings.length - 1)} more`),
+    );
   const name = zone.deleted ? zoneName(zone) : zoneLink(zone.origin, "history");
   const verb = zone.deleted ? "deleted" : zone.created ? "created" : "changed";
   if (others.length > 0) return row(note, name, ` and ${number(others.length)} more ${verb}`);
   if (verb !== "changed") return row(note, name, ` ${verb}`);
-  // A serial alone may identify a change of a later zone with the same name.
-  const isSame = (/** @type {HistoryEntry} */ each) => each.serial === zone.serial && each.request_id === request_id;
-  return row(note, name, " ", await fromHistory(zone.origin, isSame));
+  const text = await history.describeAudited(zone, request_id);
+  // Scheduling changes no records, but the cluster describes it in the comment.
+  const isScheduling = text === "no records changed" && comment.startsWith("timed change ");
+  return row(note, name, " ", isScheduling ? commentOf({ comment }) : text);
 }
 
 /** @param {(marks: ChangeMark[]) => void} mark */
 async function recentInCluster(mark) {
   /** @type {{ entries: AuditEntry[] }} */
   const { entries } = await get(`audit${query({ limit: AUDIT_ENTRIES })}`);
-  const manual = entries.filter(({ routine, zones, settings }) => !routine && zones.length + settings.length > 0);
+  const manual = entries.filter(
+    ({ routine, zones, settings }) => !routine && (zones.length > 0 || settings.some((text) => !INCIDENTAL.test(text))),
+  );
+  const history = new HistoryReader(HISTORY_ENTRIES);
   mark(manual.flatMap((entry) => entry.zones.slice(0, 1).map((zone) => ({ ...entry, ...zone }))));
-  return Promise.all(manual.slice(0, ROWS_MAX).map(auditRow));
+  return Promise.all(manual.slice(0, ROWS_MAX).map((entry) => auditRow(entry, history)));
 }
 
 /** @returns {Promise<Zone[] | undefined>} nothing if the user has too many zones */
@@ -111,7 +107,10 @@ async function recentInOwnZones() {
     .slice(0, ROWS_MAX)
     .filter(({ changed_by }) => changed_by)
     .map(async ({ origin, changed_by, changed_millis }) => {
-      const text = await fromHistory(origin, ({ time_millis }) => Number(time_millis) === Number(changed_millis));
+      const text = await new HistoryReader(HISTORY_ENTRIES).describe(
+        origin,
+        ({ time_millis }) => Number(time_millis) === Number(changed_millis),
+      );
       return row(`${changed_by}, ${when(changed_millis)}`, zoneLink(origin, "history"), " ", text);
     });
   return Promise.all(rows);

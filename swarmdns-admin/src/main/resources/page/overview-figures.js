@@ -37,28 +37,33 @@ const tile = (title, view, ...content) =>
 const figure = (value, ...note) => [h("p.figure", value), h("p.help", note)];
 
 /** @param {Traffic} traffic */
+const sinceStart = (traffic) =>
+  `since ${new Date(startOf(traffic)).toLocaleTimeString("en-GB", { timeStyle: "short" })}`;
+
+/** @param {Traffic} traffic */
 function totalText(traffic) {
   const total = Number(traffic.queries);
   const isWholeDay = startOf(traffic) === Number(traffic.since_millis);
-  const start = new Date(startOf(traffic)).toLocaleTimeString("en-GB", { timeStyle: "short" });
-  return `${total < 1e6 ? count(total, "query", "queries") : `${COMPACT.format(total)} queries`} ${isWholeDay ? "in 24 hours" : `since ${start}`}`;
+  return `${total < 1e6 ? count(total, "query", "queries") : `${COMPACT.format(total)} queries`} ${isWholeDay ? "in 24 hours" : sinceStart(traffic)}`;
 }
 
 /** @param {Traffic} traffic */
-function failureFigure({ intervals, until_millis, step_seconds }) {
+function failureFigure(traffic) {
+  const { intervals, until_millis, step_seconds } = traffic;
+  const period = Number(until_millis) - startOf(traffic) < HOUR ? sinceStart(traffic) : "in the last hour";
   let [queries, failed] = [0, 0];
   for (const { time_millis, responses, queries: all } of intervals) {
     if (Number(time_millis) + 1000 * step_seconds <= Number(until_millis) - HOUR) continue;
     queries += Number(all);
     failed += Number(responses.refused) + Number(responses.servfail);
   }
-  if (queries === 0) return figure(UNKNOWN, "no queries in the last hour");
+  if (queries === 0) return figure(UNKNOWN, `no queries ${period}`);
   const percent = (100 * failed) / queries;
   const text =
     failed > 0 && percent < 0.01
       ? "<0.01"
       : percent.toLocaleString("en", { maximumFractionDigits: percent < 1 ? 2 : 1 });
-  return figure(`${text} %`, `${number(failed)} of ${number(queries)} in the last hour`);
+  return figure(`${text} %`, `${number(failed)} of ${number(queries)} ${period}`);
 }
 
 /** @param {ClusterNode[]} nodes */

@@ -9,7 +9,7 @@ import { changeSummary } from "./overview-changes.js";
 import { Figures } from "./overview-figures.js";
 import { ClusterTraffic, ownTraffic } from "./overview-traffic.js";
 import { pendingList, pendingOf } from "./pending-steps.js";
-import { isFailure, messageOf, problemId, remedyOf } from "./problems.js";
+import { problemId, problemSentences, problemTitle, shapeOf, zoneOf } from "./problems.js";
 import { ClusterMap } from "./swarm-map.js";
 import { count, zoneSentence } from "./words.js";
 import { trouble, troubledZones } from "./zone-troubles.js";
@@ -17,7 +17,7 @@ import { trouble, troubledZones } from "./zone-troubles.js";
 /** @import { PendingEntry, Problem, Status, Zone } from "./api-types.js" */
 /** @import { Context } from "./controls.js" */
 
-/** @typedef {{ shape: string, subject: unknown, text: string, remedy?: string, manual?: string, href: string }} Item */
+/** @typedef {{ shape: string, subject: unknown, text: unknown, manual?: string, href: string }} Item */
 
 const PROBLEMS_LISTED_MAX = 4;
 const OWN_PENDING_MAX = 1_000;
@@ -48,10 +48,9 @@ const card = (title, view, content, caption) =>
  * @returns {Item}
  */
 const clusterItem = (problem) => ({
-  shape: isFailure(problem) ? "wrong" : problem.severity === "INFO" ? "unknown" : "waits",
-  subject: problem.title || problem.code,
-  text: `${messageOf(problem)}.`,
-  remedy: remedyOf(problem),
+  shape: shapeOf(problem),
+  subject: problemTitle(problem),
+  text: problemSentences(problem),
   manual: problem.manual,
   href: `#/swarm${query({ problem: problemId(problem) })}`,
 });
@@ -113,7 +112,7 @@ class Problems {
   draw() {
     const isReported = (/** @type {Zone} */ zone) =>
       this.#ofCluster.some(
-        (problem) => problem.zone === zone.origin || zoneSentence(problem.message, zone.origin) === trouble(zone),
+        (problem) => zoneOf(problem) === zone.origin || zoneSentence(problem.message, zone.origin) === trouble(zone),
       );
     const zones = this.#ofZones?.zones.filter((zone) => !isReported(zone)) ?? [];
     const order = ["wrong", "waits", "unknown"];
@@ -121,11 +120,11 @@ class Problems {
       (a, b) => order.indexOf(a.shape) - order.indexOf(b.shape),
     );
     const shown = items.slice(0, PROBLEMS_LISTED_MAX);
-    const row = (/** @type {Item} */ { shape, subject, text, remedy, manual, href }) =>
+    const row = (/** @type {Item} */ { shape, subject, text, manual, href }) =>
       h(
         "li",
         dot(shape),
-        h("div", h("b", subject), h("p.soft", text, remedy && ` ${remedy}`, manual && [" ", manualLink(manual, "Manual")])),
+        h("div", h("b", subject), h("p.soft", text, manual && [" ", manualLink(manual, "Manual")])),
         h("a.button", { href }, "Show"),
       );
     const status = !obstacle.isUnknown && this.#status;
@@ -133,11 +132,18 @@ class Problems {
     update(this.summary, status && `${status.verdict.service} ${status.verdict.tolerance}`);
     update(
       this.list,
-      items.length > 0 ? h("ul.items", shown.map(row)) : this.#ofZones && h("p.soft", "Nothing needs your attention."),
+      items.length > 0
+        ? h("ul.items", shown.map(row))
+        : this.#ofZones &&
+            h(
+              "p.soft",
+              "Nothing needs your attention. ",
+              this.#status && h("a.link", { href: "#/checklist" }, "Production checklist"),
+            ),
       items.length > shown.length &&
         h(
           "p.help",
-          "There are more. See all problems and notices: ",
+          `${count(items.length - shown.length, "more problem")}. Show all: `,
           this.#ofCluster.length > 0 && h("a.link", { href: "#/swarm" }, `${this.#ofCluster.length} of the cluster`),
           this.#ofCluster.length > 0 && zones.length > 0 && ", ",
           zones.length > 0 && h("a.link", { href: "#/zones?only=troubled" }, `${zones.length} in zones`),

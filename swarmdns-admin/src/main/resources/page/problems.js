@@ -2,7 +2,7 @@
 
 import { query } from "./api.js";
 import { manualLink } from "./controls.js";
-import { copyable, h, zoneName } from "./dom.js";
+import { dot, h, panel, zoneName } from "./dom.js";
 import { sentence, when, zoneSentence } from "./words.js";
 
 /** @import { Problem } from "./api-types.js" */
@@ -13,6 +13,10 @@ const VIEWS = {
   "steering.md": ["steering", "Steering"],
   "views.md": ["views", "Views"],
 };
+
+/** A command ends at punctuation, at the next sentence, or at a word that continues the current sentence. */
+const COMMAND =
+  /(swarm(?:ctl|dnsd)(?: (?![A-Z][a-z]|(?:again|and|for|if|on|or|shows|to|when|with) )[^\s,;]*[^\s,;.](?:\.(?= --))?)+)/;
 
 /** A node reports these problems, but their cause is another server or a client. */
 const OUTSIDE_CODES = [
@@ -47,45 +51,79 @@ export const concernsBackups = ({ manual }) => manual === "backup.md";
 /** @param {Problem} problem */
 export const problemId = ({ code, subject }) => `${code} ${subject}`;
 
+/** Gossip names the zone of a problem only in its subject. @param {Problem} problem */
+export const zoneOf = ({ zone, subject }) => zone || subject.match(/^zone (\S+)$/)?.[1] || "";
+
+/** @param {Problem} problem */
+export const shapeOf = (problem) => (isFailure(problem) ? "wrong" : problem.severity === "INFO" ? "unknown" : "waits");
+
 /**
- * A message does not name the node that reports it.
+ * A message does not name the node that reports it, which matters if the node itself is the subject.
  * @param {Problem} problem
  */
-export const messageOf = ({ message, nodes, zone }) =>
-  zoneSentence(nodes.length === 1 ? `At ${nodes[0]}: ${message}` : message, zone);
+function messageOf(problem) {
+  const { message, nodes, subject } = problem;
+  const isLocal = nodes.length === 1 && !/^(zone|server) /.test(subject);
+  return zoneSentence(isLocal ? `At ${nodes[0]}: ${message}` : message, zoneOf(problem));
+}
 
 /**
  * Returns nothing if the message already contains the remedy.
  * @param {Problem} problem
  */
-export function remedyOf({ message, remedy }) {
+function remedyOf({ message, remedy }) {
   const letters = (/** @type {string} */ text) => text.toLowerCase().replace(/\W/g, "");
-  return letters(message).includes(letters(remedy)) ? "" : `${sentence(remedy)}.`;
+  return letters(message).includes(letters(remedy)) ? "" : sentence(remedy);
+}
+
+/** Returns the message and the remedy as sentences, with their commands in a monospaced font. @param {Problem} problem */
+export function problemSentences(problem) {
+  const text = [messageOf(problem), remedyOf(problem)]
+    .filter(Boolean)
+    .map((each) => each.replace(/\.?$/, "."))
+    .join(" ");
+  return text.split(COMMAND).map((part, i) => (i % 2 === 1 ? h("code", part) : part));
 }
 
 /** @param {Problem} problem */
-function viewLink({ zone, manual }) {
-  if (zone) return h("a.link", { href: `#/zone${query({ name: zone })}` }, "Open ", zoneName({ origin: zone }));
-  const [view, label] = VIEWS[manual] ?? [];
-  return view && h("a.link", { href: `#/${view}` }, `Open ${label}`);
+export function problemTitle(problem) {
+  const title = problem.title || problem.code;
+  const [type, ...names] = problem.subject.split(" ");
+  if (zoneOf(problem)) return [`${title}: `, zoneName({ origin: zoneOf(problem) })];
+  return ["node", "server"].includes(type) ? `${title}: ${names.join(" ")}` : title;
 }
 
 /** @param {Problem} problem */
-export function problemDetails(problem) {
-  const { title, remedy, nodes, since_millis, manual } = problem;
-  const command = sentence(remedy).match(/run:? (swarm(?:ctl|dnsd) [^;,]*)$/)?.[1];
-  const source = nodes.length > 1 ? ` on ${nodes.join(", ")}` : "";
-  return h(
-    "div.remedy",
-    { tabindex: -1 },
-    title && h("b", title),
-    h("p", `${messageOf(problem)}.`),
-    remedyOf(problem) && h("p", remedyOf(problem)),
-    command && copyable(command),
-    h(
-      "p.help",
-      `First reported ${when(since_millis)}${source}. `,
-      h("span.links", viewLink(problem), manual && manualLink(manual, "Read the manual")),
-    ),
-  );
+function viewLink(problem) {
+  const zone = zoneOf(problem);
+  if (zone) return h("a.button", { href: `#/zone${query({ name: zone })}` }, "Show zone");
+  const [view, label] = VIEWS[problem.manual] ?? [];
+  return view && !location.hash.startsWith(`#/${view}`) && h("a.button", { href: `#/${view}` }, label);
+}
+
+/**
+ * @param {Problem[]} problems
+ * @param {string} [selected] the ID of the problem that a link has led to
+ */
+export function problemPanel(problems, selected) {
+  const row = (/** @type {Problem} */ problem) => {
+    const { nodes, since_millis, manual } = problem;
+    return h(
+      "li",
+      dot(shapeOf(problem)),
+      h(
+        "div.remedy",
+        { tabindex: -1, autofocus: problemId(problem) === selected },
+        h("b", problemTitle(problem)),
+        h("p", problemSentences(problem)),
+        h(
+          "p.help",
+          `First reported ${when(since_millis)}${nodes.length > 0 ? ` by ${nodes.join(", ")}` : ""}. `,
+          manual && manualLink(manual, "Read the manual"),
+        ),
+      ),
+      viewLink(problem),
+    );
+  };
+  return problems.length > 0 && panel("Problems", h("ul.items", problems.map(row)));
 }

@@ -41,23 +41,23 @@ export class RecordForm {
     const oninput = ({ target }) => {
       this.#pasting = this.#paste(target.value);
     };
-    const placeholder = "A line of a zone file, a row of a provider's table, or only the data";
+    const placeholder = "A zone file line, or a row of a provider's table";
     this.#form = form(
       "editor",
       (values) => this.#read(values).then((edited) => this.row.isConnected && done(edited)),
-      field("Paste a record to fill in the fields", "paste", { rows: 1, placeholder, oninput }, "textarea"),
-      this.#pasteOutcome,
       h(
         "div.fields.header",
         field("Name (@ for the zone itself)", "name", { value: record && relative(record.owner, origin) }),
         choice("Type", "type", TYPE_OPTIONS),
         field("Other type", "other", { placeholder: "LOC" }),
         field("TTL", "ttl", { value: ttl(record?.ttl) }),
+        this.#data,
       ),
-      this.#data,
       this.#purpose,
+      this.#pasteOutcome,
       h(
         "div.fields.footer",
+        field("Or paste a record to fill in the fields", "paste", { rows: 1, placeholder, oninput }, "textarea"),
         field("Comment", "comment", { value: record?.comment }),
         h("label", h("input", { type: "checkbox", name: "disabled", checked: record?.disabled }), " Disabled"),
         h("div.push", button("Cancel", cancel), h("button", "Done")),

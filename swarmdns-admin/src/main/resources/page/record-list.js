@@ -7,7 +7,7 @@ import { TYPES } from "./record-types.js";
 import { count, number, sentence, when } from "./words.js";
 
 const PAGE_RRSETS = 500;
-const COLUMNS = { name: "Name", type: "Type", ttl: "TTL", data: "Data", usage: "Usage" };
+const COLUMNS = { name: "Name", type: "Type", ttl: "TTL", data: "Data", usage: "Queries" };
 const UNUSED_DAYS = [1, 7, 30, 90, 365];
 export const DNSSEC_TYPES = ["CDNSKEY", "CDS", "DNSKEY", "NSEC", "NSEC3", "NSEC3PARAM", "RRSIG"];
 
@@ -39,7 +39,7 @@ export class RecordList {
     this.#filter = h("input.field", {
       type: "search",
       value: filter,
-      placeholder: "Filter",
+      placeholder: "Filter by name, type or data",
       "aria-label": "Filter records",
       oninput: patiently(restart),
     });
@@ -47,13 +47,13 @@ export class RecordList {
     this.#unused = h(
       "select.field.unused",
       { "aria-label": "Filter by usage", onchange: () => afterEditor(restart) },
-      h("option", { value: "" }, "Used or not"),
+      h("option", { value: "" }, "All records"),
       UNUSED_DAYS.map((days) => h("option", { value: `${days}d` }, `Unused for ${count(days, "day")}`)),
     );
     this.tools = [this.#filter, this.#type, this.#unused];
     const cells = Object.entries(COLUMNS).map(([column, label]) =>
       h(
-        ["ttl", "usage"].includes(column) ? "th.num" : "th",
+        column === "usage" ? "th.num" : "th",
         { "data-column": column },
         button(label, () => afterEditor(() => this.#sortBy(column)), "sort"),
       ),

@@ -21,6 +21,8 @@ export function state({ was, now }) {
   return now ? "changed" : "gone";
 }
 
+const typeMark = (type) => h("span.type-mark", type);
+
 function folded(data) {
   if (data.length < FOLDED_CHARACTERS * 1.4) return data;
   const text = h("span");
@@ -56,6 +58,9 @@ function served({ type, disabled, rrset }) {
   return h("div.comment", `${label}: ${rrset.served.join(", ")} `, h("span.tag", "managed by the cluster"));
 }
 
+/** Queries are counted for a whole RRset, so only its first row shows them. */
+const isFirstServed = ({ data, rrset }) => rrset.entries.find(({ disabled }) => !disabled)?.data === data;
+
 function usageOf({ usage }) {
   if (!usage) return false;
   if (usage.last_query_millis > 0) {
@@ -67,7 +72,7 @@ function usageOf({ usage }) {
     );
   }
   if (usage.required) return "required";
-  return ["not seen", usage.added_millis > 0 && h("div", `added ${when(usage.added_millis)}`)];
+  return ["none", usage.added_millis > 0 && h("div", `added ${when(usage.added_millis)}`)];
 }
 
 function overrideTag(text, rrset, origin, reset) {
@@ -80,8 +85,8 @@ export function hiddenRow(rrset, origin, reset) {
   return h(
     "tr",
     h("td.name", domainName(relative(rrset.owner, origin))),
-    h("td.type", rrset.type),
-    h("td.num"),
+    h("td.type", typeMark(rrset.type)),
+    h("td.ttl"),
     h("td.data", overrideTag("hidden in this view", rrset, origin, reset)),
     h("td.usage"),
     h("td.actions"),
@@ -114,10 +119,10 @@ export function recordRow(row, origin, hints, actions) {
     ),
     h(
       "td.type",
-      both(({ type }) => type),
+      both(({ type }) => type, typeMark),
     ),
     h(
-      "td.num.soft",
+      "td.ttl.soft",
       both((each) => ttl(each.ttl)),
     ),
     h(
@@ -135,14 +140,14 @@ export function recordRow(row, origin, hints, actions) {
       now?.warnings?.map((text) => h("div.hint", text)),
       hints,
     ),
-    h("td.num.soft.usage", was && !was.disabled && usageOf(was.rrset)),
+    h("td.num.soft.usage", was && !was.disabled && isFirstServed(was) && usageOf(was.rrset)),
     h(
       "td.actions",
       actions && [
         now && button("Edit", actions.edit, "bare", `Edit ${label}`),
         state(row)
           ? button("Revert", () => actions.set(was), "bare", `Revert ${label}`)
-          : record.type !== "SOA" && button("Delete", () => actions.set(undefined), "bare", `Delete ${label}`),
+          : record.type !== "SOA" && button("Delete", () => actions.set(undefined), "bare.soft", `Delete ${label}`),
       ],
     ),
   );

@@ -229,7 +229,7 @@ export class Records {
         h(
           "span.push",
           button("Discard", () => this.#clear(this.#draft.changes)),
-          button("Later or temporarily", () => this.afterEditor(() => this.#schedule())),
+          button("Schedule", () => this.afterEditor(() => this.#schedule())),
           button("Commit", () => this.commit(), "main"),
         ),
       );

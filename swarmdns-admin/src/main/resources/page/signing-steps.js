@@ -168,7 +168,7 @@ export function signingSteps(zone, status, again) {
   const current = step(
     status.next || status.pending.length > 0 ? "current" : "done",
     isDated ? moment(status.next_millis) : "Now",
-    status.next ? sentence(status.next) : "The zone is signed, and no rollover step is pending",
+    status.next ? sentence(status.next) : "No rollover step is pending",
     isDated && h("p.soft", due(status.next_millis)),
     status.next_wait && h("p.soft", `It waits for ${status.next_wait.text}.`),
     status.pending.filter(({ text }) => text !== status.next).map(({ text }) => h("p", `Also pending: ${text}.`)),
@@ -187,8 +187,12 @@ export function signingSteps(zone, status, again) {
             "later",
             "Then",
             `Add the DS record ${dsPlace(status)}`,
-            h("p.hint", "Do not add it yet."),
-            coming.map(({ ds }) => dsFields(ds)),
+            h(
+              "details",
+              h("summary", "Show the DS record"),
+              h("p.hint", "Do not add it yet."),
+              coming.map(({ ds }) => dsFields(ds)),
+            ),
           )
         : step("later", "Then", `The cluster adds the DS record ${dsPlace(status)}`)),
     coming.length + wanted.length > 0 && step("later", "Finally", "Resolvers validate the zone with the new key"),

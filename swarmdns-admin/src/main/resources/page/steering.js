@@ -19,9 +19,11 @@ function verdict(pools, drains) {
   const targets = pools.flatMap((pool) => pool.targets);
   const down = targets.filter(isDown).length;
   if (targets.length === 0) return "No pools yet";
-  if (down > 0) return `${down} of ${count(targets.length, "target")} ${down === 1 ? "is" : "are"} down`;
-  if (drains.length > 0) return `${count(drains.length, "drain")} in effect`;
-  return targets.some(({ pending }) => pending) ? "Waiting for the first health checks" : "All targets are up";
+  if (down > 0)
+    return [dot("wrong"), `${down} of ${count(targets.length, "target")} ${down === 1 ? "is" : "are"} down`];
+  if (drains.length > 0) return [dot("waits"), `${count(drains.length, "drain")} in effect`];
+  const isWaiting = targets.some(({ pending }) => pending);
+  return isWaiting ? [dot("unknown"), "Waiting for the first health checks"] : [dot(), "All targets are up"];
 }
 
 function state(target, status) {
@@ -145,7 +147,7 @@ class SteeringView {
       ];
     });
     return h(
-      "section",
+      "section.panel",
       h("h2", "Drains"),
       table(["Drained.name", "Reason", "Started", "Duration", ".actions"], rows, "stacked"),
     );
@@ -190,7 +192,7 @@ class SteeringView {
       this.#actions("policy", policy, editPolicy, () => this.#policies),
     ]);
     return h(
-      "section",
+      "section.panel",
       h(
         "div.title",
         h("h2", "Steering policies"),

@@ -1,6 +1,7 @@
 // The cluster map: the nodes, the gossip between them, and the pheromone trails of relayed queries. The Cluster view has
 // the same data in tables.
 
+import { routeRate } from "./cluster-state.js";
 import { dot, h, svg, update } from "./dom.js";
 import { DETAILED_NODES_MAX, heightOf, inRingOrder, placesOf, WIDE_PIXELS_MIN } from "./swarm-ring.js";
 import { count, number, sentence } from "./words.js";
@@ -13,6 +14,9 @@ const FULL_MESH_NODES_MAX = 24;
 
 /** More labels would cover each other. */
 const LABELLED_ROUTES_MAX = 6;
+
+/** The space that a label needs. */
+const LABEL_PIXELS = { x: 100, y: 24 };
 
 const WIDTH_STEPS = 4;
 
@@ -43,10 +47,10 @@ function curve(start, end, bendPixels, centre) {
  * @param {string} d
  * @param {number} widthMax
  */
-function trail({ from, to, state, weight }, d, widthMax) {
+function trail({ from, to, state, weight, rate }, d, widthMax) {
   const width = state === "broken" ? 2 : 4 + ((widthMax - 4) * Math.round(WIDTH_STEPS * weight)) / WIDTH_STEPS;
   return svg(
-    `g.route.${state}`,
+    `g.route.${state}.${state === "busy" && rate < 1 ? "faint" : ""}`,
     { "data-route": `${from} ${to}` },
     svg("path.line", { d, "stroke-width": width }),
     state === "busy" && svg("path.ants", { d }),
@@ -58,7 +62,7 @@ function trail({ from, to, state, weight }, d, widthMax) {
  * @param {{ x: number, y: number }} middle
  */
 function trailLabel({ state, rate, delayMillis }, { x, y }) {
-  const load = state === "busy" ? `${rate < 1 ? "<1" : number(rate)}/s` : "idle";
+  const load = state === "busy" ? routeRate(rate) : "idle";
   const text = state === "broken" ? "broken" : `${load} · ${delayMillis < 1 ? "<1" : number(delayMillis)} ms`;
   const width = 18 + 6.4 * text.length;
   return svg(
@@ -66,6 +70,22 @@ function trailLabel({ state, rate, delayMillis }, { x, y }) {
     svg("rect", { x: x - width / 2, y: y - 10, width, height: 20, rx: 10 }),
     svg("text", { x, y: y + 4 }, text),
   );
+}
+
+/**
+ * Labels the busiest routes first, and omits a label that would cover another one.
+ * @param {{ route: Route, x: number, y: number }[]} candidates
+ */
+function trailLabels(candidates) {
+  /** @type {typeof candidates} */
+  const placed = [];
+  for (const each of candidates.toSorted((a, b) => b.route.rate - a.route.rate)) {
+    const isFree = placed.every(
+      ({ x, y }) => Math.abs(x - each.x) > LABEL_PIXELS.x || Math.abs(y - each.y) > LABEL_PIXELS.y,
+    );
+    if (isFree) placed.push(each);
+  }
+  return placed.map((each) => trailLabel(each.route, each));
 }
 
 /** @param {ClusterNode} node */
@@ -204,13 +224,11 @@ export class ClusterMap {
     const isSparse = routes.length <= LABELLED_ROUTES_MAX;
     update(
       this.#trails,
-      routes.map((route, i) => trail(route, curves[i].d, isSparse && !isLarge ? 15 : 9)),
+      routes.map((route, i) => trail(route, curves[i].d, isSparse && !isLarge ? 12 : 8)),
     );
     const hasRoom = !isLarge && this.#area.clientWidth >= WIDE_PIXELS_MIN;
-    update(
-      this.#labels,
-      isSparse && (hasRoom || this.#selected !== "") && routes.map((route, i) => trailLabel(route, curves[i].middle)),
-    );
+    const labelled = isSparse && (hasRoom || this.#selected !== "") ? routes : [];
+    update(this.#labels, trailLabels(labelled.map((route, i) => ({ route, ...curves[i].middle }))));
   }
 
   /** @param {Route[]} shown */

@@ -2,15 +2,15 @@
 
 import { get } from "./api.js";
 import { obstacle } from "./banner.js";
-import { followStatus, leadersOf, nodesOf, routesOf, totalRate } from "./cluster-state.js";
-import { repeat } from "./controls.js";
-import { button, copyable, dialog, dot, h, heading, news, panel, table, update } from "./dom.js";
+import { followStatus, leadersOf, nodesOf, routeRate, routesOf, totalRate } from "./cluster-state.js";
+import { checkbox, repeat } from "./controls.js";
+import { button, copyable, dialog, dot, h, heading, panel, table, update } from "./dom.js";
 import { otherPages } from "./other-nodes.js";
-import { isFailure, problemDetails, problemId } from "./problems.js";
+import { isFailure, problemPanel } from "./problems.js";
 import { ClusterMap } from "./swarm-map.js";
 import { count, number, sentence } from "./words.js";
 
-/** @import { Problem, Status } from "./api-types.js" */
+/** @import { Status } from "./api-types.js" */
 /** @import { ClusterNode, Route } from "./cluster-state.js" */
 /** @import { Context } from "./controls.js" */
 
@@ -51,51 +51,40 @@ function nodeTable(nodes) {
   return list;
 }
 
-/** @param {Route[]} routes */
-function routeTable(routes) {
+/**
+ * @param {Route[]} routes
+ * @param {{ withIdle: boolean }} selection
+ */
+function routeTable(routes, { withIdle }) {
   if (routes.length === 0) return h("p.soft", "None.");
   const sorted = routes.toSorted((a, b) => ROUTE_ORDER.indexOf(a.state) - ROUTE_ORDER.indexOf(b.state));
-  const rows = sorted
-    .slice(0, ROUTES_LISTED_MAX)
-    .map(({ from, to, state, fault, weight, delayMillis, rate }) => [
-      `${from} → ${to}`,
-      fault ? [dot("wrong"), `Broken: ${fault}`] : state === "busy" ? `${number(rate)}/s` : "Idle",
-      !fault && `${number(100 * weight)} %`,
-      !fault && `${delayMillis.toFixed(1)} ms`,
-    ]);
+  const inUse = sorted.filter(({ state }) => state !== "idle");
+  const listed = (withIdle ? sorted : inUse).slice(0, ROUTES_LISTED_MAX);
+  const rows = listed.map(({ from, to, state, fault, weight, delayMillis, rate }) => [
+    `${from} → ${to}`,
+    fault ? [dot("wrong"), `Broken: ${fault}`] : state === "busy" ? routeRate(rate) : "Idle",
+    !fault && `${number(100 * weight)} %`,
+    !fault && `${delayMillis.toFixed(1)} ms`,
+  ]);
   return [
-    table(["Route.state", "Relaying", "Weight.num", "Delay.num"], rows),
+    rows.length > 0
+      ? table(["Route.state", "Relaying", "Weight.num", "Delay.num"], rows)
+      : h("p.soft", "No queries are being relayed."),
     h(
-      "p.help.more",
-      "The weight is the reciprocal of the expected delay, relative to the node's best route. ",
-      sorted.length > rows.length && `${count(sorted.length - rows.length, "further route")} are not listed.`,
+      "p.footnote",
+      rows.length > 0 && "The weight is the reciprocal of the expected delay, relative to the node's best route. ",
+      sorted.length > rows.length &&
+        `${count(sorted.length - rows.length, "further route is", "further routes are")} not listed.`,
     ),
   ];
 }
 
-/**
- * @param {Status} status
- * @param {string | undefined} selected the ID of the problem that a link has led to
- */
-function problems({ problems: all }, selected) {
-  const details = (/** @type {Problem} */ problem) => {
-    const element = problemDetails(problem);
-    element.toggleAttribute("autofocus", problemId(problem) === selected);
-    return element;
-  };
-  const failures = all.filter(isFailure);
-  const warnings = all.filter((problem) => !isFailure(problem));
-  return [
-    failures.length > 0 && panel("Failures", news(failures.map(details), "wrong")),
-    panel("Warnings", news(warnings.map(details)) || h("p.soft", "None.")),
-  ];
-}
-
 /** @param {Status} status */
-function verdict(status) {
-  if (obstacle.isUnknown) return "The state of the cluster is unknown";
-  const nodes = status.verdict.unreachable || count(status.nodes.length, "node");
-  return `${nodes}; ${(obstacle.problem ?? status.verdict.changes).toLowerCase()}`;
+function verdict({ nodes, problems, verdict: { unreachable, changes } }) {
+  if (obstacle.isUnknown) return [dot("unknown"), "The state of the cluster is unknown"];
+  const isBroken = Boolean(obstacle.problem || unreachable) || problems.some(isFailure);
+  const shape = isBroken ? "wrong" : problems.some(({ severity }) => severity !== "INFO") ? "waits" : "";
+  return [dot(shape), `${unreachable || count(nodes.length, "node")}; ${(obstacle.problem ?? changes).toLowerCase()}`];
 }
 
 async function secondaryServers() {
@@ -119,7 +108,13 @@ function groupTable(groups, status) {
   const leaderless = [dot("wrong"), "None"];
   const rows = groups.map(({ group, zones, nodes }) => {
     if (group === 0)
-      return [0, number(zones), names(["LEADER"])[0] ?? leaderless, names(["LEADER", "VOTER"]).join(", "), "All nodes"];
+      return [
+        ["0 ", h("span.soft.wide", "(settings)")],
+        number(zones),
+        names(["LEADER"])[0] ?? leaderless,
+        names(["LEADER", "VOTER"]).join(", "),
+        "All nodes",
+      ];
     const voters = nodes.filter(({ votes }) => votes).map(({ node }) => node);
     const leader = leadersOf(status, group).join(", ");
     return [
@@ -133,8 +128,11 @@ function groupTable(groups, status) {
   return (
     groups.some(({ group }) => group > 0) &&
     panel("Placement groups", [
-      table(["Group", "Zones", "Leader.state", "Voters", "Held by"], rows),
-      h("p.footnote", "The other nodes relay a group's queries to its holders. The zone list marks each zone's group."),
+      table(["Group.state", "Zones", "Leader.state", "Voters", "Held by"], rows),
+      h(
+        "p.footnote",
+        "The other nodes relay a group's queries to its holders. The roles of the nodes refer to group 0.",
+      ),
     ])
   );
 }
@@ -150,17 +148,18 @@ function addNode() {
 
 /** @param {Context} context */
 export async function swarm({ parameters, signal }) {
-  const [title, facts, map] = [heading(), h("div.facts"), new ClusterMap()];
+  const [title, summary, map] = [heading(), h("p.summary"), new ClusterMap()];
   const [list, routeList] = [h("div"), h("div")];
   const [alerts, groups, others] = [h("div.panel"), h("div.panel"), h("div.panel")];
+  const idle = checkbox("Show idle routes", { name: "idle" });
   const body = h(
     "div",
-    alerts,
     h("section.panel", h("div.title", h("h2", "Nodes"), button("Add a node", addNode)), list),
+    alerts,
     h(
       "div.swarm",
-      h("div", panel("Gossip and pheromone routing", h("div.card", map.element)), groups),
-      h("div", panel("Routes", routeList), others),
+      panel("Gossip and pheromone routing", map.element),
+      h("div", groups, h("section.panel", h("div.title", h("h2", "Routes"), idle), routeList), others),
     ),
   );
   title.setAttribute("aria-live", "polite");
@@ -168,22 +167,24 @@ export async function swarm({ parameters, signal }) {
   let latest = await get("swarm");
   /** @type {Group[]} */
   let placement = [];
+  const showRoutes = () =>
+    update(routeList, routeTable(routesOf(nodesOf(latest)), { withIdle: idle.querySelector("input").checked }));
+  idle.addEventListener("change", showRoutes);
   followStatus(latest, signal, (status) => {
     latest = status;
     const nodes = nodesOf(status);
     const [routes, rate] = [routesOf(nodes), totalRate(nodes)];
     update(title, verdict(status));
     update(
-      facts,
-      rate !== undefined && h("span", `${count(rate, "query", "queries")} per second`),
-      h("span", count(status.zones, "zone")),
-      h("span", `as ${obstacle.isUnknown ? "last " : ""}seen by ${status.asked_node}`),
-      !obstacle.isUnknown && h("span", status.verdict.tolerance),
+      summary,
+      !obstacle.isUnknown && `${status.verdict.tolerance} `,
+      rate !== undefined && `${count(rate, "query", "queries")} per second. `,
+      `As ${obstacle.isUnknown ? "last " : ""}seen by ${status.asked_node}.`,
     );
     body.classList.toggle("outdated", Boolean(obstacle.isUnknown));
-    update(alerts, problems(status, parameters.problem));
+    update(alerts, problemPanel(status.problems, parameters.problem));
     update(list, nodeTable(nodes));
-    update(routeList, routeTable(routes));
+    showRoutes();
     if (placement.length > 0) update(groups, groupTable(placement, status));
     map.show(nodes, routes);
   });
@@ -193,6 +194,6 @@ export async function swarm({ parameters, signal }) {
     return groupTable(placement, latest);
   });
   repeat(signal, REFRESH_MILLIS, others, secondaryServers);
-  const checklist = h("a.link.push", { href: "#/checklist" }, "Production checklist");
-  return [h("div.head", title, checklist, facts), body];
+  const checklist = h("a.button.push", { href: "#/checklist" }, "Production checklist");
+  return [h("div.head", title, summary, checklist), body];
 }

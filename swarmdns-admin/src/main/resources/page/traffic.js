@@ -3,13 +3,14 @@
 
 import { query, seesAll } from "./api.js";
 import { chart } from "./chart.js";
-import { button, h, heading, panel, put, table, zoneName } from "./dom.js";
+import { button, h, heading, put, table, zoneName } from "./dom.js";
 import { liveQueries } from "./live-queries.js";
 import { loadTraffic, startOf } from "./traffic-period.js";
 import { bare, count, moment, number, sentence, when } from "./words.js";
 import { showChange } from "./zone-panels.js";
 
 const PERIODS = { "1h": "Hour", "1d": "Day", "7d": "Week", "30d": "Month", "396d": "Year" };
+const EXACT_LISTS = ["Busiest zones", "Nodes", "Responses"];
 const ROWS_MAX = 8;
 const REFRESH_MILLIS = 10_000;
 
@@ -48,7 +49,11 @@ function topList(expanded, title, column, entries, label = ({ name }) => name) {
       shown.length < entries.length && button("Show more", expand, "bare", `Show more: ${title}`),
     );
   };
-  return panel(title, draw());
+  return h(
+    "section.panel",
+    h("div.title", h("h2", title), !EXACT_LISTS.includes(title) && h("span.help", "estimated")),
+    draw(),
+  );
 }
 
 function report(traffic, since, expanded) {
@@ -61,11 +66,14 @@ function report(traffic, since, expanded) {
     .sort((one, other) => other.queries - one.queries);
   return [
     h(
-      "p.total",
-      h("b", count(traffic.queries, "query", "queries")),
-      h("span.soft", ` since ${moment(startOf(traffic))}`),
+      "div.chart.card",
+      h(
+        "p.total",
+        h("b", count(traffic.queries, "query", "queries")),
+        h("span.soft", ` since ${moment(startOf(traffic))}`),
+      ),
+      chart(traffic),
     ),
-    chart(traffic),
     missing_nodes.length > 0 && h("p.footnote", `These figures lack the queries of ${missing_nodes.join(", ")}.`),
     h(
       "div.lists",
@@ -84,8 +92,8 @@ function report(traffic, since, expanded) {
       h("summary", "About these figures"),
       h(
         "p",
-        `Queries have been observed since ${moment(since_millis)}. The chart, the nodes and the responses are exact. `,
-        `The other lists start at ${moment(Math.max(traffic.lists_since_millis, startOf(traffic)))}, and are estimates under heavy traffic. Times are local.`,
+        `Queries have been observed since ${moment(since_millis)}. The chart, the zones, the nodes and the responses are exact. `,
+        `The other lists start at ${moment(Math.max(traffic.lists_since_millis, startOf(traffic)))}, and come from samples, so their sums can differ from the total. Times are local.`,
       ),
       warnings.map((warning) => h("p", `${sentence(warning)}.`)),
     ),

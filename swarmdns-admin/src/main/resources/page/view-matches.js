@@ -16,7 +16,14 @@ const SHOWN_MAX = 20;
 /** @param {ViewMatch[]} list */
 export function matchSummary(list) {
   const more = list.length > SHOWN_MAX ? ` and ${list.length - SHOWN_MAX} more` : "";
-  return list.slice(0, SHOWN_MAX).map(matchText).join(", ") + more || "no clients";
+  const shown = list.slice(0, SHOWN_MAX);
+  const firstIncluded = shown.findIndex(({ negated }) => !negated);
+  const included = shown.slice(firstIncluded);
+  // The first matching element decides, so only exclusions at the start apply to all other elements.
+  if (more || firstIncluded < 1 || included.some(({ negated }) => negated))
+    return shown.map(matchText).join("; ") + more || "no clients";
+  const excluded = shown.slice(0, firstIncluded).map((match) => matchText({ ...match, negated: false }));
+  return `${included.map(matchText).join(", ")}, except ${excluded.join(", ")}`;
 }
 
 /** @param {string} text */

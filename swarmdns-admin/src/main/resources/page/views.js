@@ -2,7 +2,7 @@
 
 import { convert, get, isOwner, mayEdit, query, send } from "./api.js";
 import { changeDialog, none, removeButton } from "./controls.js";
-import { button, choice, dialog, field, h, heading, news, table } from "./dom.js";
+import { button, choice, dialog, field, h, heading, news, sheet, table } from "./dom.js";
 import { newZone } from "./new-zone.js";
 import { editView, NEW_VIEW } from "./view-form.js";
 import { matchSummary } from "./view-matches.js";
@@ -72,16 +72,12 @@ export async function views({ again }) {
     ],
   ]);
   const create = isOwner() && button("New view", () => editView(NEW_VIEW, names, again), "main");
+  const defaultView = ["Default view", "All other clients", h("a.link", { href: "#/zones" }, "All other zones"), false];
+  const summary = rows.length > 0 ? "A client is in the first view that matches." : "All clients see the same zones.";
   return [
-    h("div.head", heading("Views"), h("div.push", create)),
+    h("div.head", heading("Views"), h("p.summary", summary), h("div.push", create)),
     rows.length > 0
-      ? [
-          h("p.soft", "A client is in the first view that matches. All other clients are in the default view."),
-          table(["View.name", "Clients", "Zones", ".actions"], rows, "stacked"),
-        ]
-      : [
-          h("p", "All clients see the same zones."),
-          none("A view gives some clients their own answers", "office: 192.168.0.0/16"),
-        ],
+      ? sheet(table(["View.name", "Clients", "Zones", ".actions"], [...rows, defaultView], "stacked"))
+      : h("div.card", none("A view gives some clients their own answers", "office: 192.168.0.0/16")),
   ];
 }

@@ -125,6 +125,12 @@ export const zoneSentence = (message, zone) =>
     origin === splitZone(zone).origin ? `${bare(origin)} in view ${view}` : text,
   );
 
+/** Prepares a sentence of the audit log, and spells out the IDs of zones in views. */
+export const settingText = (text) =>
+  localTimes(text).replace(/"[^"]*"|(\S*[^\s.])\.\.([\w-]+)/g, (all, origin, view) =>
+    origin ? `${origin} in view ${view}` : all,
+  );
+
 /** @param zone the ID or the origin of a zone */
 export function relative(owner, zone) {
   const { origin } = splitZone(zone);

@@ -64,7 +64,7 @@ export async function dnssec(zone, again) {
   /** @type {Signing | undefined} */
   const status = await get(`${zonePath(zone.origin)}/signing`).catch(ignoreMissing);
   if (!status)
-    return zone.is_signed ? h("p", "Signed externally.") : section("Steps", false, unsignedSteps(zone, again));
+    return zone.is_signed ? h("p", "Signed externally.") : section("Signing", false, unsignedSteps(zone, again));
   const rows = status.keys.map((key) => [
     `Key ${key.tag}`,
     roles(key).join("; "),
@@ -75,7 +75,11 @@ export async function dnssec(zone, again) {
   const disable = () => send("PUT", zonePath(zone.origin), { dnssec: false });
   return [
     news(status.warnings),
-    section("Steps", status.ending && signButton(zone, "", again), signingSteps(zone, status, again)),
+    section(
+      status.ending ? "DNSSEC is being disabled" : "The zone is signed",
+      status.ending && signButton(zone, "", again),
+      signingSteps(zone, status, again),
+    ),
     section(
       "Keys",
       isOwner() && !status.manual && !status.ending && button("Roll over keys", () => roll(zone, status, again)),

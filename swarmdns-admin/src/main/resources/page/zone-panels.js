@@ -2,12 +2,12 @@
 // @ts-nocheck
 
 import { get, mayEdit, query, send, zonePath } from "./api.js";
-import { describeChange, differenceOf, keepsSerial } from "./change-text.js";
+import { commentOf, describeChange, differenceOf, keepsSerial } from "./change-text.js";
 import { dangerSection, section } from "./controls.js";
 import { button, dialog, dot, h } from "./dom.js";
 import { effectFields, overrides } from "./guards.js";
 import { difference, planWarnings, review } from "./review.js";
-import { bare, localTimes, sentence, when } from "./words.js";
+import { bare, sentence, when } from "./words.js";
 
 /** Shows a change that another view has linked to. The history decides whether the user may see it. */
 export async function showChange(origin, serial) {
@@ -17,9 +17,6 @@ export async function showChange(origin, serial) {
   ]);
   dialog(`Serial ${serial}`, content);
 }
-
-/** The cluster writes the start of a timed change's comment, which can have a time. */
-const commentOf = ({ comment }) => (comment.startsWith("timed change ") ? localTimes(comment) : comment);
 
 /** @param undone called after a change has been undone; false if the zone is read-only */
 export async function story(origin, length, more, undone) {
@@ -51,10 +48,12 @@ export async function story(origin, length, more, undone) {
     );
   });
   if (items.length === 0) return h("p.soft", "No changes are recorded.");
-  return [
+  return section(
+    "Changes",
+    false,
     h("ol.history", await Promise.all(items)),
     (history.more || entries.length > length) && button("Earlier changes", more),
-  ];
+  );
 }
 
 export function dangerousActions(zone, reload) {

@@ -37,12 +37,7 @@ async function save(zone, { sources, network }) {
  * @param {Redraw} again
  */
 export function automaticPtr(zone, again) {
-  if (!/(^|\.)(in-addr|ip6)\.arpa\.$/.test(splitZone(zone.origin).origin))
-    return section(
-      TITLE,
-      false,
-      h("p.soft", "To derive PTR records from this zone, open the reverse zone's settings."),
-    );
+  if (!/(^|\.)(in-addr|ip6)\.arpa\.$/.test(splitZone(zone.origin).origin)) return false;
   const open = () => {
     const content = [
       field("Forward zones", "sources", {

@@ -11,7 +11,7 @@ import {
   section,
   warningsOf,
 } from "./controls.js";
-import { button, field, h, news, table } from "./dom.js";
+import { button, field, h, table } from "./dom.js";
 import { bare, count, items, scope } from "./words.js";
 import { tsigKeyField } from "./zone-grants.js";
 import { covers } from "./zone-selection.js";
@@ -112,7 +112,10 @@ export async function secondaryServers(zone, again) {
   const rows = secondaries
     .filter((status) => isNotified(zone, status))
     .map(({ setting, of_metadata, problem }) => [
-      [setting.address === "ns" ? "The servers in the NS records" : setting.address, problem && news([problem])],
+      [
+        setting.address === "ns" ? "The servers in the NS records" : setting.address,
+        problem && h("div.hint", `This server ${problem}.`),
+      ],
       of_metadata ? "Zone metadata, set through the API" : `NOTIFY for ${zonesOf(setting)}`,
       isOwner() && !of_metadata && removeButton("Remove", setting.address, () => remove(zone, setting, again)),
     ]);

@@ -1,7 +1,7 @@
-// The view of one zone: its problems first, and then tabs for the records, the history and the other details.
+// The view of one zone: its problems, and tabs for the records, the history and the other details.
 
 import { events, mayEdit, query, request, zonePath } from "./api.js";
-import { button, dialog, h, heading, news, put, update, zoneName } from "./dom.js";
+import { button, dialog, h, heading, news, put, sheet, update, zoneName } from "./dom.js";
 import { RecordList } from "./record-list.js";
 import { Records } from "./records.js";
 import { importText, modeFields, textFields } from "./review.js";
@@ -136,7 +136,7 @@ class ZoneView {
     this.#zone = zone;
     this.#records.show(content, isEditable);
     this.#list.show(content);
-    update(this.#heading, zoneName(zone));
+    update(this.#heading, zoneName(zone), zone.is_signed && [" ", h("span.mark", "signed")]);
     update(this.#actions, isEditable && button("Add record", () => this.#add(), "main"));
     update(this.#bulk, this.#bulkButtons(zone, isEditable));
     put(
@@ -144,7 +144,6 @@ class ZoneView {
       [
         !zone.awaited && RecordList.size(content),
         !zone.awaited && `serial ${zone.serial}`,
-        zone.is_signed && "signed",
         source(zone) && `read-only, loaded from ${source(zone)}`,
         zone.overlay && `inherits unchanged records from ${bare(splitZone(zone.origin).origin)}`,
       ].map((fact) => fact && h("span", fact)),
@@ -221,14 +220,14 @@ class ZoneView {
       this.#recordTab,
       this.#records.timedChanges.element,
       h("div.tools", filter, more, selects, this.#bulk),
+      sheet(h("table.records", h("thead", this.#list.head), this.#records.body)),
       this.#list.coverage,
-      h("div.sheet", h("table.records", h("thead", this.#list.head), this.#records.body)),
       this.#list.pager,
     );
     return [
       h("div.head.zone-head", this.#heading, this.#facts, this.#actions),
       this.#trouble,
-      h("div.zone-bar", this.#records.findings.element, this.#tabs.element),
+      h("div.zone-bar", this.#tabs.element, this.#records.findings.element),
       put(this.#tabs.panel, this.#recordTab, this.#details),
       this.#records.bar,
     ];

@@ -3,7 +3,7 @@
 
 import { convert, events, get, isOwner, mayEdit, query, seesAll, send } from "./api.js";
 import { isBlocked, obstacle } from "./banner.js";
-import { button, dialog, dot, field, h, heading, panel, put, table, zoneName } from "./dom.js";
+import { button, dialog, dot, field, h, heading, panel, put, sheet, table, zoneName } from "./dom.js";
 import { newZone, privacyField } from "./new-zone.js";
 import { importText, textFields } from "./review.js";
 import { count, inView, items, number, splitZone, when } from "./words.js";
@@ -34,21 +34,19 @@ function status(zone) {
   if (zone.failure) return [dot(zone.awaited ? "wrong" : "waits"), zone.awaited ? "Not loaded" : "Out of date"];
   if (zone.awaited) return [dot("waits"), "Loading"];
   if (isBlocked(zone.group)) return [dot("waits"), "Read-only"];
-  return zone.warnings.length > 0 ? [dot("wrong"), "Live, with problems"] : [dot(), "Live"];
+  return zone.warnings.length > 0 ? [dot("waits"), "Has problems"] : [dot(), "Live"];
 }
 
 function row(zone) {
   const isLoaded = !zone.unreachable && !zone.awaited;
   return [
-    [
-      h("a", { href: address(zone.origin) }, zoneName(zone)),
-      zone.group > 0 && [" ", h("span.mark", `group ${zone.group}`)],
-    ],
+    h("a", { href: address(zone.origin) }, zoneName(zone)),
     status(zone),
     isLoaded && number(zone.records),
     isLoaded && (zone.is_signed ? "Signed" : h("span.soft", "Unsigned")),
     source(zone) || "This cluster",
     zone.changed_by && `${when(zone.changed_millis)} by ${zone.changed_by}`,
+    zone.group,
   ];
 }
 
@@ -107,7 +105,7 @@ async function deleted(contains) {
       zone.recoverable ? mayEdit() && button("Undelete", () => undelete(zone), "bare") : "only in backups",
     ]);
   return rows.length > 0
-    ? table(["Zone.name", "Deleted by", ".actions"], rows, "stacked")
+    ? sheet(table(["Zone.name", "Deleted by", ".actions"], rows, "stacked"))
     : h("p.soft", "No deleted zones.");
 }
 
@@ -123,19 +121,31 @@ function sortButton(cell, current, go) {
 }
 
 function listed(page, { sort, offset }, go) {
+  const columns = [
+    "Zone.name",
+    "Status.state",
+    "Records.num",
+    "DNSSEC.wide",
+    "Source.wide.soft",
+    "Last change.wide.soft",
+  ];
+  if (page.zones.some(({ group }) => group > 0)) columns.push("Placement group.num.wide.soft");
   const list = table(
-    ["Zone.name", "Status.state", "Records.num", "DNSSEC.wide", "Source.wide.soft", "Last change.wide.soft"],
-    page.zones.map(row),
+    columns,
+    page.zones.map((zone) => row(zone).slice(0, columns.length)),
   );
   for (const [i, element] of [...list.tBodies[0].rows].entries()) {
     const steps = page.zones[i].pending.map(({ title }) => title).join("; ");
     const text = [trouble(page.zones[i]), steps && `Pending: ${steps}.`].filter(Boolean).join(" ");
-    if (text) element.after(h("tr.remark", h("td.help", { colspan: 6 }, text)));
+    if (text)
+      element.after(
+        h("tr.remark", h(trouble(page.zones[i]) ? "td.hint" : "td.help", { colspan: columns.length }, text)),
+      );
   }
   for (const cell of list.tHead.rows[0].cells) sortButton(cell, sort, go);
   const turn = (pages) => go({ offset: Math.max(0, offset + pages * PAGE_SIZE) });
   return [
-    list,
+    sheet(list),
     (page.more || offset > 0) &&
       h(
         "div.pages",
@@ -157,14 +167,26 @@ const welcome = () =>
 /** A record search reads every zone, so in a large cluster it runs only when the user requests it. */
 function recordSearch(text, cluster) {
   const records = h("div.more");
-  const search = () =>
-    convert({ search: text })
+  const search = () => {
+    put(records, panel("Matching records", h("p.soft", "Searching…")));
+    return convert({ search: text })
       .then((input) => found(input.search))
       .catch((error) => error.message)
       .then((content) => put(records, content));
+  };
   if (text.length > 2 && !(cluster.records > 100_000)) search();
   else if (text) put(records, button("Also search in records", search));
   return records;
+}
+
+/** @param troubled the zones with problems, as far as they were checked */
+function verdict(cluster, troubled) {
+  const amount = troubled.zones.length;
+  if (amount > 0) {
+    const text = `${troubled.more ? "At least " : ""}${count(amount, "zone has", "zones have")} problems`;
+    return [dot("waits"), text];
+  }
+  return troubled.note || Number(cluster.zones) === 0 ? "Zones" : [dot(), "No zone has problems"];
 }
 
 export async function zones({ parameters, signal }) {
@@ -185,7 +207,8 @@ export async function zones({ parameters, signal }) {
   const findings = new Map(troubled.zones.map((zone) => [zone.origin, zone.warnings]));
   for (const zone of page.zones ?? []) zone.warnings = findings.get(zone.origin) ?? zone.warnings;
   const list = h("div", page ? [] : await deleted(q && (await convert({ search: q })).search));
-  const none = q || only || offset || view ? h("p.soft", "No matching zones.") : welcome();
+  const none =
+    q || only || offset || view ? h("p.soft", q ? "No zone name matches." : "No matching zones.") : welcome();
   const draw = () => page && put(list, page.zones.length > 0 ? listed(page, { sort, offset }, go) : none);
   draw();
   events.addEventListener("availability", draw, { signal });
@@ -196,7 +219,7 @@ export async function zones({ parameters, signal }) {
       label,
       value === "troubled" &&
         troubled.zones.length > 0 &&
-        h("span.badge", " ", dot("wrong"), troubled.zones.length, troubled.more && "+"),
+        h("span.badge.waits", " ", dot("waits"), troubled.zones.length, troubled.more && "+"),
     ),
   );
   const model = page.zones
@@ -206,8 +229,8 @@ export async function zones({ parameters, signal }) {
   return [
     h(
       "div.head",
-      heading(view ? `Zones in view ${view}` : "Zones"),
-      cluster && !view && h("span.soft.wide", count(cluster.zones, "zone")),
+      heading((q && `Results for “${q}”`) || (view ? `Zones in view ${view}` : verdict(cluster, troubled))),
+      cluster && !view && !q && h("p.summary.wide", `${count(cluster.zones, "zone")} in total`),
       mayEdit() &&
         h(
           "div.push",
@@ -215,7 +238,7 @@ export async function zones({ parameters, signal }) {
           button("New zone", create, "main"),
         ),
     ),
-    h("div.chips", chips),
+    (only || !q || page.zones.length > 0) && h("div.chips", chips),
     only !== "troubled" && troubled.note && h("p.help", troubled.note),
     list,
     recordSearch(q, cluster),

@@ -149,9 +149,7 @@ public final class SettingKinds {
           new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
               .named(SettingKinds::isZone)
               .ownedBy(SettingKey::getName, Lifetime.INDEPENDENT)
-              .audit(
-                  (_, now) -> SettingTexts.placed(now),
-                  "zone %s was deleted, or moved to placement group 0")
+              .audit((_, now) -> SettingTexts.placed(now), SettingTexts::unplaced)
               .notExported(OF_NODES);
       case LOST_ZONE ->
           new SettingKind(Restore.AS_SAVED, FeatureLevel.LOST_ZONES)

@@ -266,6 +266,17 @@ final class SettingTexts {
     return isStep ? "" : zone(setting, "is in placement group " + zone.getGroup());
   }
 
+  /// Describes the removal of a zone's assignment. A zone in group 0 needs no assignment. The end
+  /// of a failed creation, and the other steps of a move, are not audited.
+  static String unplaced(Setting old) {
+    var zone = old.getPlacedZone();
+    if (zone.getGroup() == 0 && zone.hasMovesFrom()) {
+      return zone(old, "is in placement group 0");
+    }
+    boolean isStep = !zone.getMove().isEmpty() || !zone.getMaker().isEmpty();
+    return isStep ? "" : zone(old, "was deleted from placement group " + zone.getGroup());
+  }
+
   private static String lowerCase(Enum<?> value) {
     return value.name().toLowerCase(Locale.ROOT);
   }

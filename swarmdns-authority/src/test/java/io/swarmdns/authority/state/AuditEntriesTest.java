@@ -2,12 +2,14 @@ package io.swarmdns.authority.state;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.google.protobuf.ByteString;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.MetadataEntries;
 import io.swarmdns.authority.settings.SettingKinds;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.AuditEntry;
 import io.swarmdns.proto.LogEntry;
+import io.swarmdns.proto.PlacedZone;
 import io.swarmdns.proto.Secondary;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey;
@@ -36,6 +38,26 @@ class AuditEntriesTest {
     assertEquals(
         List.of("a.test..office"),
         entry.getSettingZonesList().stream().map(AuditEntry.Owner::getOrigin).toList());
+  }
+
+  @Test
+  void onlyTheDeletionOfAPlacedZoneIsCalledADeletion() {
+    var id = ByteString.copyFromUtf8("id");
+    assertEquals(
+        "zone a.test. was deleted from placement group 2",
+        removalOf(PlacedZone.newBuilder().setGroup(2)));
+    assertEquals(
+        "zone a.test. is in placement group 0",
+        removalOf(PlacedZone.newBuilder().setMovesFrom(2).setMove(id)));
+    assertEquals("", removalOf(PlacedZone.newBuilder().setGroup(2).setMaker(id)));
+    assertEquals("", removalOf(PlacedZone.newBuilder().setGroup(2).setMovesTo(1).setMove(id)));
+  }
+
+  private static String removalOf(PlacedZone.Builder placed) {
+    var key = Settings.key(SettingKey.Kind.PLACED_ZONE, "a.test.");
+    return SettingKinds.of(key.getKind())
+        .removed
+        .apply(Setting.newBuilder().setKey(key).setPlacedZone(placed).build());
   }
 
   @Test
