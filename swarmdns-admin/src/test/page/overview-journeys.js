@@ -99,6 +99,17 @@ test("the overview of a large cluster names the checks that it omits", async (t)
   await see("So many records are checked only on request", manyRecords);
 });
 
+test("a view that could not be loaded appears when its node responds again", async (t) => {
+  const tab = await context.newPage();
+  t.after(() => tab.close());
+  await tab.route(/\/localhost\/(events|view-definitions)$/, (route) => route.abort());
+  await tab.goto(`${NODE}/#/views`);
+  await see("This view could not be loaded", tab);
+  await see("It retries every 2 s", tab);
+  await tab.unrouteAll();
+  await tab.getByRole("heading", { name: "Views" }).waitFor();
+});
+
 test("a problem links to its zone, and marks the zone's view", async (t) => {
   const problem = { code: "ZONE", severity: "WARNING", title: "", remedy: "", manual: "", nodes: [], since_millis: 1 };
   const zone = "shop.example..office";

@@ -43,6 +43,8 @@ test("a scheduled change shows its timetable, and marks its records", async () =
   await see("the TTL is lowered to 60 s");
   await look("timed-preview");
   await confirm("Commit");
+  await see(/^Scheduled for \d/);
+  await see(/ for \d.*, \d\d:\d\d: /, list());
   await see("scheduled: change", page.locator(".records"));
   await look("timed-list");
   assert.deepEqual(await dns.resolve4("vpn.timed.example"), ["192.0.2.7"]);

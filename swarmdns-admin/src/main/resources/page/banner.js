@@ -30,21 +30,28 @@ export const isBlocked = (group) =>
 function show(next) {
   if (JSON.stringify(next) === JSON.stringify(obstacle)) return;
   obstacle = next;
-  const links = next === LOST ? [...otherPages()].map(([name, href]) => h("a", { href, target: "_blank" }, name)) : [];
-  update(
-    document.querySelector(".banner"),
-    next.problem &&
-      h(
-        "p",
-        h("b", `${next.problem}.`),
-        " ",
-        next.advice,
-        links.length > 0 && [" Open the page on another node:", links],
-      ),
-  );
+  draw();
   events.dispatchEvent(new Event("availability"));
 }
 
+function draw() {
+  const links =
+    obstacle === LOST ? [...otherPages()].map(([name, href]) => h("a", { href, target: "_blank" }, name)) : [];
+  update(
+    document.querySelector(".banner"),
+    obstacle.problem &&
+      h(
+        "p",
+        h("b", `${obstacle.problem}.`),
+        " ",
+        obstacle.advice,
+        links.length > 0 && [" Open the page on another node:", links],
+      ),
+  );
+}
+
+// The links to other nodes lead to the current view.
+addEventListener("hashchange", draw);
 events.addEventListener("obstacle", ({ detail }) => show(detail));
 events.addEventListener("connection", ({ detail }) => detail || show(LOST));
 events.addEventListener("ended", () => show(ENDED));

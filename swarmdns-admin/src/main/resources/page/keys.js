@@ -3,7 +3,7 @@
 
 import { convert, get, isOwner, me, send } from "./api.js";
 import { administratorSection, joinTokenSection } from "./certificate-access.js";
-import { changeDialog, confirmAccess, none, section } from "./controls.js";
+import { changeDialog, confirmAccess, manualLink, none, section } from "./controls.js";
 import { button, choice, copyable, dialog, domainName, field, h, heading, news, put, table } from "./dom.js";
 import { bare, items, scope, sentence, when } from "./words.js";
 import { clients } from "./zone-grants.js";
@@ -44,7 +44,18 @@ function newApiKey(again) {
       expires_millis: days ? Date.now() + days * 86_400_000 : 0,
     });
     await again();
-    dialog(`Secret of ${made.key.name}`, [copyable(made.secret), h("p", "Copy it now. It will not be shown again.")]);
+    dialog(`Secret of ${made.key.name}`, [
+      copyable(made.secret),
+      h("p", "Copy it now. It will not be shown again."),
+      purpose === "dyndns"
+        ? h("p", "The manual shows how to ", manualLink("api.md#dyndns-for-routers", "configure a router"), ".")
+        : h(
+            "p",
+            `In your client, choose the provider PowerDNS with the API URL ${new URL(".", location.href).href.slice(0, -1)}. The manual has `,
+            manualLink("api.md#clients", "examples for common clients"),
+            ".",
+          ),
+    ]);
   });
 }
 
@@ -124,7 +135,8 @@ function newGrant(again) {
 }
 
 export async function keys({ again }) {
-  const [api, { grants }, { admins }, tokens] = await Promise.all([
+  const [methods, api, { grants }, { admins }, tokens] = await Promise.all([
+    get("/api/sign-in"),
     isOwner() && get("api-keys"),
     get("grants"),
     get("admins"),
@@ -240,7 +252,8 @@ export async function keys({ again }) {
     tokens,
     h(
       "p.footnote.more",
-      "Each node's configuration admits the users of OpenID Connect, so they can sign in again after a revocation. ",
+      methods.openid &&
+        "Each node's configuration admits the users of OpenID Connect, so they can sign in again after a revocation. ",
       "Users of a primary node's Unix socket have full access.",
     ),
   ];

@@ -1,7 +1,7 @@
 // The entry point of the page. Shows the view that the URL fragment selects.
 
 import { events, get, listen, me, query, seesAll, send } from "./api.js";
-import "./banner.js";
+import { obstacle } from "./banner.js";
 import { button, dialog, dot, h, heading, patiently, put, update } from "./dom.js";
 import { overview } from "./overview.js";
 import { invitation, resume, signIn } from "./sign-in.js";
@@ -65,6 +65,18 @@ function showTabs(name) {
   );
 }
 
+/**
+ * Takes the place of a view that could not be loaded, until the node responds again.
+ * @param {Error} error
+ * @param {AbortSignal} signal
+ */
+function failure(error, signal) {
+  // The browser does not repeat the failed import of a module, so only a reload helps then.
+  const retry = error instanceof TypeError ? () => location.reload() : show;
+  events.addEventListener("availability", () => obstacle.isUnknown || retry(), { signal });
+  return [heading("This view could not be loaded"), h("p.problem", error.message), button("Try again", retry)];
+}
+
 /** Renders the current view. A view receives its parameters, a signal that aborts on leaving, and a redraw function. */
 async function show() {
   followOldAddress();
@@ -77,10 +89,7 @@ async function show() {
   const { signal } = shown;
   showTabs(name);
   main.ariaBusy = "true";
-  const content = await VIEWS.get(name)({ parameters, signal, again: show }).catch((error) => [
-    heading("This view could not be loaded"),
-    h("p.problem", error.message),
-  ]);
+  const content = await VIEWS.get(name)({ parameters, signal, again: show }).catch((error) => failure(error, signal));
   if (signal.aborted) return;
   // A control with an ID, such as a sort button, keeps the focus when it causes the view to be drawn again.
   const focused = document.activeElement.id;
@@ -104,7 +113,7 @@ function showAccount() {
   const name = me.purpose === "SESSION" ? me.created_by : me.name;
   put(
     document.querySelector(".account"),
-    h("a.soft", { href: "manual/", target: "_blank" }, "Manual"),
+    h("a.soft", { href: "manual/docs/README.md", target: "_blank" }, "Manual"),
     h("span.soft.wide", name),
     button("Sign out", signOut, "bare.soft", `Sign out ${name}`),
   );

@@ -87,10 +87,10 @@ export function problemSentences(problem) {
 
 /** @param {Problem} problem */
 export function problemTitle(problem) {
-  const title = problem.title || problem.code;
+  const title = `${problem.severity === "INFO" ? "Notice: " : ""}${problem.title || problem.code}`;
   const [type, ...names] = problem.subject.split(" ");
-  if (zoneOf(problem)) return [`${title}: `, zoneName({ origin: zoneOf(problem) })];
-  return ["node", "server"].includes(type) ? `${title}: ${names.join(" ")}` : title;
+  if (zoneOf(problem)) return [`${title} (`, zoneName({ origin: zoneOf(problem) }), ")"];
+  return ["node", "server"].includes(type) ? `${title} (${names.join(" ")})` : title;
 }
 
 /** @param {Problem} problem */

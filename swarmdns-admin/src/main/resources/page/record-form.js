@@ -10,7 +10,9 @@ import { relative, ttl } from "./words.js";
 const TYPE_OPTIONS = { ...Object.fromEntries(Object.keys(TYPES).map((type) => [type, type])), "": "Other" };
 
 function dataField({ kind, label, example, options, isOptional }, value) {
-  const attributes = { placeholder: example, required: !isOptional, inputmode: kind === "number" && "numeric" };
+  // A grey number alone would look like a default.
+  const placeholder = kind === "number" ? `e.g. ${example}` : example;
+  const attributes = { placeholder, required: !isOptional, inputmode: kind === "number" && "numeric" };
   const selected = value || example;
   const labels = Object.entries(options ?? {}).map(([code, meaning]) => [code, `${code} (${meaning})`]);
   const element = options

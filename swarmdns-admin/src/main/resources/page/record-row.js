@@ -136,7 +136,7 @@ export function recordRow(row, origin, hints, actions) {
       remarks.length > 0 && h("div.comment", remarks.join(" · ")),
       manager && state(row) && h("div.hint", managerHint(was, manager)),
       now?.data.startsWith(PLACEHOLDER) && h("div.hint", "This is a placeholder. Replace it with a real name server."),
-      now?.other && h("div.hint", "Read as an absolute name. ", button(`Use ${now.other}`, otherwise, "bare")),
+      now?.other && h("div.comment", "Read as an absolute name. ", button(`Use ${now.other}`, otherwise, "bare")),
       now?.warnings?.map((text) => h("div.hint", text)),
       hints,
     ),

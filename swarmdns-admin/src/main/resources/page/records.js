@@ -10,10 +10,11 @@ import { RecordForm } from "./record-form.js";
 import { hiddenRow, recordRow, state } from "./record-row.js";
 import { preview } from "./review.js";
 import { schedule, TimedChanges } from "./timed-changes.js";
-import { count, problemText, relative, splitZone } from "./words.js";
+import { count, moment, problemText, relative, splitZone } from "./words.js";
 
 const BAR_EFFECTS_MAX = 3;
 const BAR_WARNINGS_MAX = 3;
+const OUTCOME_MILLIS = 8000;
 
 export class Records {
   body = h("tbody");
@@ -282,25 +283,33 @@ export class Records {
 
   async #schedule() {
     const sent = new Map(this.#draft.changes);
-    schedule(await this.#draft.timedChangeset(this.#zone, this.#rrsets), async (answer) => {
+    schedule(await this.#draft.timedChangeset(this.#zone, this.#rrsets), async (answer, switchMillis) => {
       this.#checks++;
       this.#clear(sent);
       await this.#reload();
-      this.committed(answer);
+      if (switchMillis) this.#report(h("b", `Scheduled for ${moment(switchMillis)}`));
+      else this.committed(answer);
     });
   }
 
-  /** Shows for five seconds which nodes serve the committed change. */
-  committed({ live }, millis) {
+  /** Shows an outcome in the bar for a few seconds, unless the bar has uncommitted changes. */
+  #report(...content) {
     if (this.#draft.changes.size > 0) return;
+    const outcome = h("span", content);
+    put(this.bar, outcome);
+    setTimeout(() => outcome.remove(), OUTCOME_MILLIS);
+  }
+
+  /** Shows which nodes serve the committed change. */
+  committed({ live }, millis) {
     const nodes = live.nodes.map((each) => [
       " ",
       dot(each.live ? "" : "waits"),
       each.node,
       !each.live && ` (${each.reason})`,
     ]);
-    const outcome = h(
-      "span",
+    const history = `#/zone${query({ name: this.#zone.origin, tab: "history" })}`;
+    this.#report(
       h(
         "b",
         live.nodes.every((each) => each.live)
@@ -309,9 +318,8 @@ export class Records {
       ),
       " ",
       nodes,
+      location.hash !== history && [" ", h("a.link.undo", { href: history }, "Undo in History")],
     );
-    put(this.bar, outcome);
-    setTimeout(() => outcome.remove(), 5000);
   }
 
   changeAll() {

@@ -1,6 +1,7 @@
 // Scheduled and temporary changes: the dialogs that create one, and the list of a zone's timed changes.
 
 import { convert, get, query, send, zonePath } from "./api.js";
+import { describeRecords } from "./change-text.js";
 import { button, dialog, field, h, update } from "./dom.js";
 import { effectFields, overrides } from "./guards.js";
 import { difference, preview } from "./review.js";
@@ -67,7 +68,7 @@ function timetable({ timetable: entries }) {
 /**
  * Asks for the timing of a changeset, and shows the preview before it commits the change.
  * @param {object} changeset
- * @param {(answer: any) => Promise<unknown>} done
+ * @param {(answer: any, switchMillis?: number) => Promise<unknown>} done
  */
 export function schedule(changeset, done) {
   const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
@@ -84,7 +85,7 @@ export function schedule(changeset, done) {
     const { timed_change, effects } = plans[0].summary;
     const content = [difference(plans), timetable(timed_change), effectFields(effects)];
     dialog("Review the timed change", content, "Commit", async (/** @type {Record<string, string>} */ chosen) =>
-      done(await send("POST", `timed-changes${query({ override: overrides(chosen) })}`, body)),
+      done(await send("POST", `timed-changes${query({ override: overrides(chosen) })}`, body), body.timing.at_millis),
     );
   });
 }
@@ -151,6 +152,7 @@ export class TimedChanges {
     const { id, state, problem, rrsets, author } = change;
     const names = rrsets.slice(0, NAMED_MAX).map(({ owner, type }) => `${relative(owner, this.#origin)} ${type}`);
     const next = nextStep(change);
+    const planned = change.timetable.find(({ event }) => event === "SWITCH");
     const action = (/** @type {string} */ verb) =>
       button(verb, () => this.#end(change, verb), "bare", `${verb} change ${id}`);
     return h(
@@ -159,7 +161,8 @@ export class TimedChanges {
         "div",
         h("b", names.join(", "), rrsets.length > NAMED_MAX && " and others"),
         ` ${STATE_LABELS[state]} by ${author}`,
-        next && `; ${when(next.time_millis)}, ${next.text}`,
+        planned && [` for ${moment(planned.time_millis)}: `, describeRecords(this.#origin, change)],
+        next && next !== planned && `; ${when(next.time_millis)}, ${next.text}`,
         problem && h("div.hint.problem", state === "STOPPED" ? sentence(problem) : `It will stop: ${problem}`),
       ),
       h(

@@ -15,8 +15,6 @@ import org.commonmark.renderer.text.TextContentRenderer;
 /// Converts a page of the manual from Markdown to HTML, with the heading anchors that GitHub uses.
 final class ManualPage {
 
-  static final String CONTENTS = "/manual/docs/README.md";
-
   private static final String TEMPLATE =
       """
       <!doctype html>
@@ -24,18 +22,18 @@ final class ManualPage {
         <head>
           <meta charset="utf-8">
           <meta name="viewport" content="width=device-width">
-          <title>%s · SwarmDNS</title>
-          <link rel="icon" href="/logo.svg">
-          <link rel="stylesheet" href="/fonts.css">
-          <link rel="stylesheet" href="/style.css">
-          <link rel="stylesheet" href="/manual.css">
+          <title>%1$s · SwarmDNS</title>
+          <link rel="icon" href="%2$slogo.svg">
+          <link rel="stylesheet" href="%2$sfonts.css">
+          <link rel="stylesheet" href="%2$sstyle.css">
+          <link rel="stylesheet" href="%2$smanual.css">
         </head>
         <body>
           <header class="top">
-            <a class="brand" href="/" aria-label="SwarmDNS"><img src="/logo.svg" width="20" height="20" alt=""><span>SwarmDNS</span></a>
-            <a class="contents" href="%s">Manual</a>
+            <a class="brand" href="%2$s" aria-label="SwarmDNS"><img src="%2$slogo.svg" width="20" height="20" alt=""><span>SwarmDNS</span></a>
+            <a class="contents" href="%2$smanual/docs/README.md">Contents</a>
           </header>
-          <main class="manual">%s</main>
+          <main class="manual">%3$s</main>
         </body>
       </html>
       """;
@@ -52,13 +50,17 @@ final class ManualPage {
 
   private ManualPage() {}
 
+  /// All links are relative, because a proxy may serve the node below a path.
+  ///
+  /// @param path the page's absolute path at the node
   /// @param markdown a page that starts with its title
-  static String render(String markdown) {
+  static String render(String path, String markdown) {
+    var root = "../".repeat((int) path.chars().filter(letter -> letter == '/').count() - 1);
     var document = PARSER.parse(markdown);
     var title = new StringBuilder();
     new HtmlWriter(title)
         .text(TextContentRenderer.builder().build().render(document.getFirstChild()).strip());
-    return TEMPLATE.formatted(title, CONTENTS, RENDERER.render(document));
+    return TEMPLATE.formatted(title, root, RENDERER.render(document));
   }
 
   /// Lets the keyboard scroll the elements that can be wider than the screen.

@@ -40,7 +40,7 @@ final class StaticFile {
       byte[] content = stream.readAllBytes();
       var extension = resource.substring(resource.lastIndexOf('.') + 1);
       if (extension.equals("md")) {
-        var html = ManualPage.render(new String(content, StandardCharsets.UTF_8));
+        var html = ManualPage.render(resource, new String(content, StandardCharsets.UTF_8));
         content = html.getBytes(StandardCharsets.UTF_8);
       }
       return Optional.of(new StaticFile(mediaType(extension), content));

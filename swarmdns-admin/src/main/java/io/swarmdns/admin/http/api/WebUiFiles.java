@@ -3,7 +3,6 @@ package io.swarmdns.admin.http.api;
 import io.swarmdns.transport.http.WebExchange;
 import io.swarmdns.transport.http.WebServer;
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,11 +35,6 @@ public final class WebUiFiles implements WebServer.Handler {
 
   @Override
   public void handle(WebExchange exchange) throws IOException {
-    if (exchange.path().equals(List.of("manual"))) {
-      exchange.setHeader("Location", ManualPage.CONTENTS);
-      exchange.sendReason(302);
-      return;
-    }
     var file = find(exchange.path().isEmpty() ? "index.html" : String.join("/", exchange.path()));
     if (file.isEmpty()) {
       api.handle(exchange);

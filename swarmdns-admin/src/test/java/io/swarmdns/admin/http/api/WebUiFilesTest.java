@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class WebUiFilesTest {
+  private static final String CONTENTS = "/manual/docs/README.md";
   private static final Pattern REFERENCE =
       Pattern.compile("(?:href=|src=|url\\()\"(?!https?:)([^\"]+)\"");
 
@@ -28,8 +29,8 @@ class WebUiFilesTest {
 
   @Test
   void everyLinkImageAndFontOfTheManualIsServed() throws IOException {
-    var pending = new ArrayDeque<>(List.of(URI.create(ManualPage.CONTENTS)));
-    Set<String> visited = new HashSet<>(Set.of(ManualPage.CONTENTS));
+    var pending = new ArrayDeque<>(List.of(URI.create(CONTENTS)));
+    Set<String> visited = new HashSet<>(Set.of(CONTENTS));
     List<String> broken = new ArrayList<>();
     while (!pending.isEmpty()) {
       var page = pending.remove();
@@ -68,7 +69,7 @@ class WebUiFilesTest {
 
   @Test
   void angleBracketsInAPageStayText() {
-    var html = ManualPage.render("# The `<zone>` argument\n\n<b>bold</b>\n");
+    var html = ManualPage.render(CONTENTS, "# The `<zone>` argument\n\n<b>bold</b>\n");
     assertTrue(html.contains("<title>The &quot;&lt;zone&gt;&quot; argument · SwarmDNS"), html);
     assertFalse(html.contains("<b>"), html);
   }
