@@ -240,7 +240,7 @@ test("the map shows a killed node, and the page survives it", async (t) => {
     context.waitForEvent("page"),
     page.locator(".remedy:focus").getByRole("link", { name: "Read the manual" }).click(),
   ]);
-  await manual.waitForURL(`${NODE}/manual/docs/cluster.md`);
+  await manual.waitForURL(`${NODE}/manual/docs/cluster.md#remove-replace-or-move-a-node`);
   await look("manual", manual);
   await manual.close();
 

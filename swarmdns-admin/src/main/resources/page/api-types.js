@@ -35,7 +35,7 @@
 
 /**
  * @typedef {{ code: string, severity: string, subject: string, since_millis: string, title: string, message: string,
- *   remedy: string, nodes: string[], zone: string, manual: string }} Problem
+ *   remedy: string, nodes: string[], zone: string, manual: string, manual_section?: string }} Problem
  * @typedef {{ node: string, connected: boolean, ejected: boolean, expected_micros: number, failure_rate: number,
  *   answers: string }} Trail
  * @typedef {{ name: string, region: string, version: string, phase: string, swarm_host: string, web_url: string,

@@ -3,13 +3,13 @@
 import { events, get, query, seesAll } from "./api.js";
 import { obstacle } from "./banner.js";
 import { followStatus, nodesOf, routesOf } from "./cluster-state.js";
-import { manualLink, repeat } from "./controls.js";
+import { repeat } from "./controls.js";
 import { dot, h, heading, update, zoneName } from "./dom.js";
 import { changeSummary } from "./overview-changes.js";
 import { Figures } from "./overview-figures.js";
 import { ClusterTraffic, ownTraffic } from "./overview-traffic.js";
 import { pendingList, pendingOf } from "./pending-steps.js";
-import { problemId, problemSentences, problemTitle, shapeOf, zoneOf } from "./problems.js";
+import { manualOf, problemId, problemSentences, problemTitle, shapeOf, zoneOf } from "./problems.js";
 import { ClusterMap } from "./swarm-map.js";
 import { count, zoneSentence } from "./words.js";
 import { trouble, troubledZones } from "./zone-troubles.js";
@@ -17,7 +17,7 @@ import { trouble, troubledZones } from "./zone-troubles.js";
 /** @import { PendingEntry, Problem, Status, Zone } from "./api-types.js" */
 /** @import { Context } from "./controls.js" */
 
-/** @typedef {{ shape: string, subject: unknown, text: unknown, manual?: string, href: string }} Item */
+/** @typedef {{ shape: string, subject: unknown, text: unknown, href: string }} Item */
 
 const PROBLEMS_LISTED_MAX = 4;
 const OWN_PENDING_MAX = 1_000;
@@ -50,8 +50,7 @@ const card = (title, view, content, caption) =>
 const clusterItem = (problem) => ({
   shape: shapeOf(problem),
   subject: problemTitle(problem),
-  text: problemSentences(problem),
-  manual: problem.manual,
+  text: [problemSentences(problem), " ", manualOf(problem, "Manual")],
   href: `#/swarm${query({ problem: problemId(problem) })}`,
 });
 
@@ -120,11 +119,11 @@ class Problems {
       (a, b) => order.indexOf(a.shape) - order.indexOf(b.shape),
     );
     const shown = items.slice(0, PROBLEMS_LISTED_MAX);
-    const row = (/** @type {Item} */ { shape, subject, text, manual, href }) =>
+    const row = (/** @type {Item} */ { shape, subject, text, href }) =>
       h(
         "li",
         dot(shape),
-        h("div", h("b", subject), h("p.soft", text, manual && [" ", manualLink(manual, "Manual")])),
+        h("div", h("b", subject), h("p.soft", text)),
         h("a.button", { href }, "Show"),
       );
     const status = !obstacle.isUnknown && this.#status;

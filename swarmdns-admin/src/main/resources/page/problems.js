@@ -16,7 +16,7 @@ const VIEWS = {
 
 /** A command ends at punctuation, at the next sentence, or at a word that continues the current sentence. */
 const COMMAND =
-  /(swarm(?:ctl|dnsd)(?: (?![A-Z][a-z]|(?:again|and|for|if|on|or|shows|to|when|with) )[^\s,;]*[^\s,;.](?:\.(?= --))?)+)/;
+  /(swarm(?:ctl|dnsd)(?: (?![A-Z][a-z]|(?:again|and|for|if|on|or|shows|to|when|with) )[^\s,;]*[^\s,;.](?:\.(?= --|[,;]))?)+)/;
 
 /** A node reports these problems, but their cause is another server or a client. */
 const OUTSIDE_CODES = [
@@ -93,6 +93,13 @@ export function problemTitle(problem) {
   return ["node", "server"].includes(type) ? `${title} (${names.join(" ")})` : title;
 }
 
+/**
+ * @param {Problem} problem
+ * @param {string} label
+ */
+export const manualOf = ({ manual, manual_section }, label) =>
+  manual && manualLink(manual_section ? `${manual}#${manual_section}` : manual, label);
+
 /** @param {Problem} problem */
 function viewLink(problem) {
   const zone = zoneOf(problem);
@@ -107,7 +114,7 @@ function viewLink(problem) {
  */
 export function problemPanel(problems, selected) {
   const row = (/** @type {Problem} */ problem) => {
-    const { nodes, since_millis, manual } = problem;
+    const { nodes, since_millis } = problem;
     return h(
       "li",
       dot(shapeOf(problem)),
@@ -119,7 +126,7 @@ export function problemPanel(problems, selected) {
         h(
           "p.help",
           `First reported ${when(since_millis)}${nodes.length > 0 ? ` by ${nodes.join(", ")}` : ""}. `,
-          manual && manualLink(manual, "Read the manual"),
+          manualOf(problem, "Read the manual"),
         ),
       ),
       viewLink(problem),

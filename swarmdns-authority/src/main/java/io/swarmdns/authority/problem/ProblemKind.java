@@ -17,35 +17,35 @@ public enum ProblemKind {
   // The cluster
   NO_LEADER(
       CRITICAL,
-      "recovery",
+      "troubleshooting#when-nodes-are-lost",
       "A node knows of no leader",
       "Check the status on the other nodes. Start a majority of the voters, or repair the network",
       "SwarmdnsNoLeader"),
   GROUP_WITHOUT_LEADER(
       CRITICAL,
-      "recovery",
+      "troubleshooting#when-nodes-are-lost",
       "A placement group has no leader",
       "Start a majority of its nodes, or see swarmctl group recover --help",
       "SwarmdnsNoLeader"),
   PLACEMENT_GROUP(
       WARNING,
-      "cluster",
+      "cluster#placement-groups",
       "A placement group lacks redundancy",
       "Start or add primary nodes; see swarmctl group list"),
   FEW_COPIES(
       WARNING,
-      "cluster",
+      "cluster#placement-groups",
       "Placement groups have too few ready copies",
       "Start or add primary nodes, or lower --copies; see swarmctl group list"),
   NODE_UNREACHABLE(
       CRITICAL,
-      "cluster",
+      "cluster#remove-replace-or-move-a-node",
       "A node is unreachable",
       "Start the node, or repair the network",
       "SwarmdnsNodeSilent"),
   NOT_IN_SYNC(
       WARNING,
-      "recovery",
+      "troubleshooting#when-nodes-are-lost",
       "A node is not in sync with a leader",
       "Repair the node's connection to the voters",
       "SwarmdnsLeaderSilent"),
@@ -64,32 +64,33 @@ public enum ProblemKind {
   UPGRADE_NEEDED(CRITICAL, "upgrading", "A node is too old for the log", "Upgrade the node"),
   REMOVED(
       CRITICAL,
-      "cluster",
+      "cluster#remove-replace-or-move-a-node",
       "A removed node is still running",
       "Stop the node, or join it again",
       "SwarmdnsLogNotWell"),
   FEW_VOTERS(
       WARNING,
-      "cluster",
+      "cluster#voters",
       "The cluster has too few voters",
       "Add primary nodes or witnesses",
       "SwarmdnsTooFewVoters"),
-  EVEN_VOTERS(INFO, "cluster", "The number of voters is even", "Add a primary node or a witness"),
+  EVEN_VOTERS(
+      INFO, "cluster#voters", "The number of voters is even", "Add a primary node or a witness"),
   SMALL_GROUPS(
       INFO,
-      "cluster",
+      "cluster#placement-groups",
       "Placement groups have fewer voters than the cluster",
       "Add copies with swarmctl group spread GROUPS --copies N"),
   VOTE_HANDOVER(
-      INFO, "kubernetes", "A node is handing over its votes", "Wait before you scale down"),
+      INFO, "kubernetes#scale", "A node is handing over its votes", "Wait before you scale down"),
   ONE_REGION(
       INFO,
-      "cluster",
+      "cluster#voters",
       "All voters are in one region",
       "Add a primary node or a witness in another region"),
   REGION_MAJORITY(
       INFO,
-      "cluster",
+      "cluster#voters",
       "One region has a majority of the voters",
       "Add a primary node or a witness in another region"),
   LEADER_LINK(
@@ -99,12 +100,12 @@ public enum ProblemKind {
       "Send changes to another node. Check the firewalls and the MTU between the reporting node and the leader's peer port, by default TCP 7531"),
   NO_HOLDER(
       CRITICAL,
-      "routing",
+      "routing#unreachable-holders",
       "A node reaches no holder of some zones",
       "Start the nodes of the placement group, or repair the network; see swarmctl group list"),
   BROKEN_ROUTE(
       WARNING,
-      "routing",
+      "routing#unreachable-holders",
       "A node cannot relay queries to a running peer",
       "Queries use the other routes. Check the firewalls and the MTU between the reporting node and the other node's peer port, by default TCP 7531"),
   NO_COMMITS(
@@ -125,40 +126,44 @@ public enum ProblemKind {
       "SwarmdnsClocksApart"),
   CLOCK_DOUBT(
       WARNING,
-      "clocks",
+      "clocks#a-clock-in-doubt",
       "A clock is in doubt",
       "Correct the clock if it is wrong. Otherwise wait for a day, or run swarmctl clock confirm"),
 
   // Recovery
   ENTRY_FAILED(
       CRITICAL,
-      "recovery",
+      "recovery#a-software-defect-has-stopped-a-log",
       "A software defect has stopped a log",
       "Install a release that fixes the defect"),
-  FENCED(CRITICAL, "recovery", "A node is fenced", "Make the node rejoin the recovered cluster"),
+  FENCED(
+      CRITICAL,
+      "troubleshooting#a-second-cluster",
+      "A node is fenced",
+      "Make the node rejoin the recovered cluster"),
   SECOND_CLUSTER(
       CRITICAL,
-      "recovery",
+      "troubleshooting#a-second-cluster",
       "A node runs in a second cluster",
       "Choose one cluster, and make the other nodes rejoin it"),
   DUPLICATE(
       WARNING,
-      "recovery",
+      "troubleshooting#disk-failures-and-snapshots",
       "A copy of a node has been started",
       "Empty the data directory on that machine before it joins the cluster: the copy contains the node's private keys"),
   LOST_CHANGES(
       WARNING,
-      "recovery",
+      "troubleshooting#a-second-cluster",
       "Committed changes were lost",
       "Repeat the changes that you still need, then delete the list"),
   LOST_CHANGES_EXPORT(
       CRITICAL,
-      "recovery",
+      "troubleshooting#a-second-cluster",
       "The list of lost changes cannot be saved",
       "The node keeps its outdated zones and retries. Check its data directory and free space"),
   FENCED_LOGS(
       INFO,
-      "recovery",
+      "troubleshooting#when-nodes-are-lost",
       "Former logs are still on the disk",
       "Delete them once every group has a leader and no changes are missing"),
 
@@ -180,12 +185,12 @@ public enum ProblemKind {
       "Correct the cause, then restart the node"),
   HOST_NAME(
       WARNING,
-      "cluster",
+      "cluster#host-names",
       "A node uses a fallback for a host name",
       "Repair the name's records or the resolver, or add the name to /etc/hosts"),
   PORT_UNBOUND(
       CRITICAL,
-      "cluster",
+      "cluster#ports",
       "A node cannot listen for other nodes",
       "The node serves its stored zones and retries. Make the name resolve, or set swarm.bind and restart the node"),
   MORE_PROBLEMS(
@@ -199,43 +204,43 @@ public enum ProblemKind {
       "A node would not work after a restart",
       "Do not restart the node. Correct or restore the named file first"),
   RESTART_PENDING(
-      INFO, "configure", "A changed configuration is not in effect", "Restart the node"),
+      INFO, "configure#reload", "A changed configuration is not in effect", "Restart the node"),
   STOPPED(
       CRITICAL,
-      "recovery",
+      "troubleshooting#disk-failures-and-snapshots",
       "A log has stopped",
       "Check the disk; the node reopens the log automatically"),
   REPAIRED(
       WARNING,
-      "recovery",
+      "troubleshooting#disk-failures-and-snapshots",
       "A damaged log was repaired",
       "Check the disk; this warning remains until the node is restarted"),
   DISK_FULL(
       CRITICAL,
-      "troubleshooting",
+      "troubleshooting#disk-failures-and-snapshots",
       "A disk is full",
       "Free some space on the disk of the data directory; the node then resumes automatically",
       "SwarmdnsLogNotWell"),
   DISK(
       WARNING,
-      "troubleshooting",
+      "troubleshooting#disk-failures-and-snapshots",
       "A disk is nearly full",
       "Free some space on the disk of the data directory",
       "SwarmdnsDiskLow"),
   SLOW_DISK(
       WARNING,
-      "troubleshooting",
+      "troubleshooting#disk-failures-and-snapshots",
       "A disk hangs or is very slow",
       "Check the disk of the data directory; the node still answers queries"),
   HEAP(
       WARNING,
-      "limits",
+      "limits#memory-and-cpu-limits",
       "The Java heap is nearly full",
       "Raise -Xmx in SWARMDNS_JAVA_OPTS, and restart the node",
       "SwarmdnsHeapFull"),
   MEMORY(
       WARNING,
-      "limits",
+      "limits#memory-and-cpu-limits",
       "The memory limit is nearly reached",
       "Raise the memory limit of the container or service, or delete zones",
       "SwarmdnsMemoryLimitNear"),
@@ -248,47 +253,47 @@ public enum ProblemKind {
   // Keys and certificates
   ROOT_KEY(
       INFO,
-      "cluster",
+      "cluster#keys-and-certificates",
       "The root key is on a node",
       "Copy the file to a safe place outside the cluster, then delete it on the node"),
   ROOT_EXPIRY(
       WARNING,
-      "cluster",
+      "cluster#the-end-of-the-root-certificate",
       "The root certificate expires",
       "Restore a backup into a new cluster",
       "SwarmdnsRootCertificateExpires"),
   ISSUER_EXPIRY(
       WARNING,
-      "cluster",
+      "cluster#the-issuing-key",
       "The issuing certificate expires",
       "Run swarmctl issuer replace --root-key FILE",
       "SwarmdnsClusterCertificateExpires"),
   ISSUER_KEY(
       WARNING,
-      "cluster",
+      "cluster#the-issuing-key",
       "A primary node lacks the issuing key",
       "Start a primary node that has it, or run swarmctl issuer replace --root-key FILE again"),
   ADMINISTRATOR_EXPIRY(
       WARNING,
-      "cluster",
+      "cluster#administrators-certificates",
       "An administrator's certificate expires",
       "Create a new administrator, and revoke the old one",
       "SwarmdnsClusterCertificateExpires"),
   NODE(
       CRITICAL,
-      "cluster",
+      "cluster#keys-and-certificates",
       "A node's certificate expires",
       "Automatic renewal requires a connection to a primary node, and a correct clock",
       "SwarmdnsCertificateExpires"),
   TLS(
       CRITICAL,
-      "certificates",
+      "certificates#renewal-and-failures",
       "A TLS certificate expires",
       "Replace the certificate and private-key files configured under tls, doh, api or dyndns; the node reloads them automatically",
       "SwarmdnsTlsCertificateExpires"),
   TLS_CERTIFICATE(
       WARNING,
-      "certificates",
+      "certificates#renewal-and-failures",
       "The CA has not issued the TLS certificate",
       "Correct the cause, then run swarmctl certificate renew"),
   KEY_SEAL(
@@ -298,14 +303,14 @@ public enum ProblemKind {
       "Run swarmctl issuer repair --key FILE with a backup key"),
   HSM(
       WARNING,
-      "signing-advanced",
+      "signing-advanced#keys-in-an-hsm",
       "A node cannot use its HSM keys",
       "Check the HSM, its keys and the node's signing.device settings; the node reconnects automatically"),
 
   // Backups
   NO_BACKUPS(
       WARNING,
-      "backup",
+      "backup#set-up",
       "Backups are not set up",
       "Run swarmctl backup setup NAME",
       "SwarmdnsBackupsNotSetUp"),
@@ -328,7 +333,7 @@ public enum ProblemKind {
       "Free disk space, or raise backup.quota"),
   BACKUP_FORK(
       WARNING,
-      "recovery",
+      "recovery#forked-histories",
       "The vaults contain another history",
       "Check for a second cluster or a disk rollback"),
   BACKUP_SIGNER(
@@ -343,7 +348,7 @@ public enum ProblemKind {
       "Run swarmctl backup drill --key FILE with each backup key"),
   DRILL_FAILED(
       CRITICAL,
-      "backup",
+      "backup#check",
       "The last restore drill failed",
       "Correct the cause, then run swarmctl backup drill --key FILE"),
   JOURNAL(
@@ -354,102 +359,106 @@ public enum ProblemKind {
       "SwarmdnsEditsNotSaved"),
   VAULT(
       CRITICAL,
-      "backup",
+      "backup#check",
       "A node cannot restore its newest backup",
       "Check the node's disk, then run swarmctl backup now",
       "SwarmdnsBackupLost"),
   VAULT_UNUSABLE(
       CRITICAL,
-      "backup",
+      "backup#directories-and-buckets",
       "An external vault accepts no backups",
       "Check the vault, its credentials and its permissions; the nodes then copy the newest backup automatically"),
   VAULT_INCOMPLETE(
       CRITICAL,
-      "backup",
+      "backup#check",
       "An external vault lacks a usable newest backup",
       "Check the vault, and that backup.vaults names the same storage on all primary nodes. Then run swarmctl backup now"),
   BACKUP_LOST(
       WARNING,
-      "backup",
+      "backup#check",
       "A vault cannot restore some older backups",
       "Check the vault's storage, and delete the objects that stay unreadable. If the backups cannot be repaired, accept their loss with swarmctl backup now"),
   LOCK_UNVERIFIED(
       INFO,
-      "backup",
+      "backup#directories-and-buckets",
       "The locks of a bucket cannot be verified",
       "Allow s3:GetObjectRetention for the bucket's credentials"),
 
   // Zones
   FILES(
       WARNING,
-      "zones",
+      "zones#zones-that-follow-files",
       "A zone file was rejected",
       "Correct the file and reload the node; until then, the previous version of the zone is served, if there is one",
       "SwarmdnsZoneRefused"),
   PLACEHOLDERS(WARNING, "api", "A zone lacks its SOA or NS records", "Add the missing records"),
   MISSING_DELEGATION(
       INFO,
-      "delegation",
+      "delegation#inside-the-cluster",
       "A parent zone does not delegate its child",
       "Run swarmctl zone set ZONE --delegate, or add the NS records to the parent zone"),
   DELEGATION_BLOCKED(
       WARNING,
-      "delegation",
+      "delegation#inside-the-cluster",
       "A managed delegation cannot be updated",
       "Remove the obstacle, or run swarmctl zone set ZONE --no-delegate"),
   PRIMARIES(
       WARNING,
-      "transfers",
+      "transfers#secondary-zones",
       "A secondary zone cannot be refreshed",
       "Fix the primary server and run swarmctl zone refresh ZONE, or detach the zone from its primary server with swarmctl zone release ZONE",
       "SwarmdnsPrimaryFails"),
   SECONDARIES(
       WARNING,
-      "transfers",
+      "transfers#notify-secondary-servers",
       "A secondary server is out of date",
       "Check that the server is running and may transfer the zones; for details, run swarmctl secondary list",
       "SwarmdnsSecondaryBehind"),
   SECONDARIES_AHEAD(
       WARNING,
-      "transfers",
+      "transfers#notify-secondary-servers",
       "A secondary server is ahead of the cluster",
       "Find the zone with swarmctl secondary list. Then raise the zone's serial above the secondary server's serial, or force a transfer on that server"),
   CATALOG(
       WARNING,
-      "transfers",
+      "transfers#consume-a-catalog",
       "A catalog zone is not fully applied",
       "Review the catalog with swarmctl catalog list"),
   DNSSEC(
       WARNING,
-      "signing",
+      "signing#key-rollover",
       "A zone's keys need attention",
       "Follow the steps in swarmctl dnssec status"),
   ROLLOVER_DELAYED(
       WARNING,
-      "signing",
+      "signing#key-rollover",
       "A name server delays a key rollover",
       "Repair the server, or remove it if it is retired"),
   SIGNATURES(
       CRITICAL,
-      "signing",
+      "signing#check-a-zone",
       "Signatures expire or are invalid",
       "Repair the zone's signer; see swarmctl dnssec status",
       "SwarmdnsSignaturesExpiring"),
   RELEASED(
       WARNING,
-      "signing",
+      "signing#import-a-signed-zone",
       "A signed zone has no private keys",
       "Import the keys with swarmctl dnssec import ZONE KEY-FILES"),
   GUARD_REFUSAL(
       WARNING,
-      "guards",
+      "guards#when-a-change-is-refused",
       "A guard has refused a change",
       "Correct the client, or allow the change",
       "SwarmdnsChangeRefused"),
-  GUARD_SUSPENDED(INFO, "guards", "A guard is suspended", "Wait until the suspension ends"),
+  GUARD_SUSPENDED(
+      INFO,
+      "guards#when-a-change-is-refused",
+      "A guard is suspended",
+      "Wait until the suspension ends"),
   TRANSFER_HELD(
       CRITICAL,
-      "guards",
+      "guards#when-a-change-is-refused",
       "A guard holds back a transfer",
       "Correct the zone at its primary server, or allow the transfer",
       "SwarmdnsTransferHeld"),
@@ -460,46 +469,46 @@ public enum ProblemKind {
       "Repeat the run, or remove the reservation"),
   TIMED_CHANGE(
       WARNING,
-      "timed-changes",
+      "timed-changes#when-a-change-stops",
       "A timed change has stopped, or will stop",
       "Review it with swarmctl change list, then confirm or cancel it"),
   PTR_RANGE(
       WARNING,
-      "zones",
+      "zones#reverse-zones",
       "Automatic PTR records are missing",
       "Repeat swarmctl zone ptr ZONE --network NETWORK with the address range"),
 
   // Views
   PUBLIC_IN_PRIVATE_ZONE(
       INFO,
-      "views",
+      "views#private-zones",
       "A name in a private zone has public records",
       "Move internal records into the private zone"),
   PUBLIC_IN_VIEW_ZONE(
       INFO, "views", "A view hides a public name", "Add the record to the view's zone"),
   INHERITED_ADDRESS(
       INFO,
-      "views",
+      "views#overlays",
       "An overlay overrides only one address family",
       "Override the other family too"),
   OVERLAY_LACKS_QUERY_GRANT(
       WARNING,
-      "views",
+      "views#grants-and-credentials",
       "Query grants do not cover an overlay",
       "Add a query grant for the overlay"),
   OVERLAY_REFUSES_UPDATES(
       INFO,
-      "views",
+      "views#grants-and-credentials",
       "Update grants do not cover an overlay",
       "Add an update grant for the overlay"),
   UPDATES_REACH_INHERITED_ZONE(
       WARNING,
-      "views",
+      "views#grants-and-credentials",
       "Updates from a view change an inherited zone",
       "Restore the view's zone, or remove the update grant"),
   SECONDARY_IN_VIEW(
       WARNING,
-      "views",
+      "views#secondary-servers-with-views",
       "A secondary server selects an unintended view",
       "Exclude the server from the view, or add it with --view"),
   UNSIGNED_TWIN(
@@ -511,73 +520,87 @@ public enum ProblemKind {
   // Steering
   ALIAS(
       WARNING,
-      "steering",
+      "steering#alias",
       "An ALIAS record cannot be resolved",
       "The name keeps its last addresses, or answers SERVFAIL if it has none. Check the target and alias.resolvers",
       "SwarmdnsAliasFailing"),
   STEERING(
-      WARNING, "steering", "A steered name cannot be updated", "Correct its pools and policies"),
+      WARNING,
+      "steering#pools-and-policies",
+      "A steered name cannot be updated",
+      "Correct its pools and policies"),
   TARGET_DOWN(
       WARNING,
-      "steering",
+      "steering#health-checks",
       "A target fails its health check",
       "Repair the target, or remove it from its pool",
       "SwarmdnsTargetDown"),
   POOLS_DOWN(
       CRITICAL,
-      "steering",
+      "steering#health-checks",
       "All targets of a pool are down",
       "Answers use the next pool, or all targets if no pool is healthy. For the errors, run swarmctl explain NAME with a steered name",
       "SwarmdnsAllTargetsDown"),
   NO_HEALTHY_TARGET(
       CRITICAL,
-      "steering",
+      "steering#health-checks",
       "A steered name has no healthy target",
       "Repair a target, or end a drain"),
   CHECKS_STALE(
       WARNING,
-      "steering",
+      "steering#health-checks",
       "Health check results are missing",
       "The target keeps its last state. Make sure that a primary node is reachable and is allowed to check the target",
       "SwarmdnsHealthResultsStale"),
   TARGET_FORCED(
       INFO,
-      "steering",
+      "steering#maintenance",
       "A target's state is forced",
       "Set the state to auto with swarmctl pool force POOL TARGET auto"),
-  DRAIN(INFO, "steering", "A target is drained", "End the drain after the maintenance"),
+  DRAIN(INFO, "steering#maintenance", "A target is drained", "End the drain after the maintenance"),
   DRAIN_BYPASSED(
       WARNING,
-      "steering",
+      "steering#maintenance",
       "A drained target is still served",
       "Add another target, or end the drain"),
-  NODE_DRAINS(INFO, "steering", "A target is drained on one node", "End the drain on that node"),
+  NODE_DRAINS(
+      INFO,
+      "steering#maintenance",
+      "A target is drained on one node",
+      "End the drain on that node"),
   LIFTED_DRAINS(
-      INFO, "steering", "A node ignores a drain", "Repeat the drain, or end it everywhere"),
-  RULE_CANNOT_MATCH(INFO, "steering", "A rule matches no client", "Correct the rule"),
+      INFO,
+      "steering#maintenance",
+      "A node ignores a drain",
+      "Repeat the drain, or end it everywhere"),
+  RULE_CANNOT_MATCH(
+      INFO, "steering#pools-and-policies", "A rule matches no client", "Correct the rule"),
   GEO_FILE(
       WARNING,
-      "steering",
+      "steering#geolocation",
       "The geolocation database cannot be read",
       "Replace the file in geo.database; the node reloads it automatically"),
   GEO_MISSING(
       WARNING,
-      "steering",
+      "steering#geolocation",
       "A node has no geolocation database",
       "Set geo.database to an MMDB file, and reload the node"),
   GEO_DATABASES(
-      INFO, "steering", "The geolocation databases differ", "Install the same file on all nodes"),
+      INFO,
+      "steering#geolocation",
+      "The geolocation databases differ",
+      "Install the same file on all nodes"),
 
   // Traffic
   SERVFAIL(
       WARNING,
-      "troubleshooting",
+      "troubleshooting#dns-error-responses",
       "Many queries get SERVFAIL",
       "Either zones have expired, or no node that holds them responds: check swarmctl status and swarmctl group list",
       "SwarmdnsServfail"),
   REFUSED(
       WARNING,
-      "troubleshooting",
+      "troubleshooting#dns-error-responses",
       "Many queries get REFUSED",
       "Check whether a delegated zone is missing",
       "SwarmdnsRefused"),
@@ -595,7 +618,7 @@ public enum ProblemKind {
       "SwarmdnsSlowAnswers"),
   FLOOD(
       WARNING,
-      "troubleshooting",
+      "configure#rate-limits",
       "Many responses are rate-limited",
       "Add your own resolvers to rate-limit.exempt",
       "SwarmdnsManyLimited"),
@@ -610,17 +633,21 @@ public enum ProblemKind {
 
   private final Severity severity;
   private final String page;
+  private final String section;
   private final String title;
   private final String remedy;
   private final String alert;
 
-  ProblemKind(Severity severity, String page, String title, String remedy) {
-    this(severity, page, title, remedy, "");
+  ProblemKind(Severity severity, String place, String title, String remedy) {
+    this(severity, place, title, remedy, "");
   }
 
-  ProblemKind(Severity severity, String page, String title, String remedy, String alert) {
+  /// @param place a page of the manual, optionally followed by `#` and the anchor of a heading
+  ProblemKind(Severity severity, String place, String title, String remedy, String alert) {
     this.severity = severity;
-    this.page = page;
+    int hash = place.indexOf('#');
+    page = hash < 0 ? place : place.substring(0, hash);
+    section = hash < 0 ? "" : place.substring(hash + 1);
     this.title = title;
     this.remedy = remedy;
     this.alert = alert;
@@ -662,6 +689,11 @@ public enum ProblemKind {
   /// The page of the manual, relative to its root.
   public String page() {
     return page + ".md";
+  }
+
+  /// The anchor of a heading in the [#page], or an empty string.
+  public String section() {
+    return section;
   }
 
   public String title() {

@@ -135,7 +135,10 @@ public final class ProblemMessages {
             .setSinceMillis(problem.sinceMillis())
             .addAllNodes(problem.nodes())
             .setZone(problem.zone().map(ZoneId::toString).orElse(""));
-    problem.kind().ifPresent(kind -> encoded.setTitle(kind.title()).setManual(kind.page()));
+    problem
+        .kind()
+        .ifPresent(kind ->
+            encoded.setTitle(kind.title()).setManual(kind.page()).setManualSection(kind.section()));
     if (problem.remedy().form().isSeparate()) {
       encoded.setMessage(problem.message()).setRemedy(problem.remedy().text());
     } else {

@@ -95,7 +95,7 @@ final class SettingTexts {
               Instant.ofEpochMilli(key.getSessionExpiresMillis()));
     }
     return switch (key.getPurpose()) {
-      case LINK -> "a sign-in link for the web page was created";
+      case LINK -> "created a sign-in link for the web page";
       case SESSION -> "signed in to the web page as " + lowerCase(key.getLevel());
       case PROGRAM, UNRECOGNIZED ->
           "API key " + key.getName() + " created: " + lowerCase(key.getLevel());

@@ -61,6 +61,7 @@ class ProblemMessagesTest {
             .addNodes("n1")
             .setTitle("A disk is full")
             .setManual("troubleshooting.md")
+            .setManualSection("disk-failures-and-snapshots")
             .build();
     assertEquals(listed, ProblemMessages.toClusterProblem(received));
     assertEquals(

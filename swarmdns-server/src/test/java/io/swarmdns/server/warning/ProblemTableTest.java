@@ -85,7 +85,7 @@ class ProblemTableTest {
                   kind.code(),
                   text(kind.severity()),
                   kind.title(),
-                  kind.page(),
+                  kind.page() + (kind.section().isEmpty() ? "" : "#" + kind.section()),
                   COMMAND.matcher(kind.remedy()).replaceAll("`$0`"),
                   kind.alert().orElse("")));
     }
