@@ -63,7 +63,7 @@ test("the overview has its figures and changes, and leads from a problem to its 
   // On a busy machine, warnings of the nodes can take the listed places.
   const listed = card("Problems").locator("li", { hasText: "gone.shop.example" }).getByRole("link", { name: "Show" });
   await listed
-    .or(card("Problems").getByRole("link", { name: "in zones" }))
+    .or(card("Problems").getByRole("link", { name: "the zones with problems" }))
     .first()
     .click();
   await page.waitForURL(/#\/zone/);

@@ -66,7 +66,7 @@ test("a failing vault is repaired, a backup is created, a grant is added, and an
   await mkdir(await vault.locator("td").first().textContent());
   await vault.waitFor({ state: "detached", timeout: 60_000 });
   await click("Back up now");
-  await see("The last backup was made just now");
+  await see("The last full backup was made just now");
   await visit("keys");
   await click("New grant");
   await type("Source networks", "192.0.2.0/24");

@@ -29,7 +29,7 @@ const TICKS = [
 ];
 
 /** The least distance between two labels, as a fraction of the axis. */
-const TICK_DISTANCE = 0.22;
+const TICK_DISTANCE = 0.2;
 
 export class BackupTimeline {
   #summary = h("p");

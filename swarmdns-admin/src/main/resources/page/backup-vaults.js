@@ -78,9 +78,9 @@ export function vaultTable(all, history, status) {
       h(
         "p",
         dot("waits"),
-        "There is no external vault. To survive the loss of all nodes, list a directory or an S3 bucket in the configuration file of every node:",
+        "There is no external vault. To survive the loss of all nodes, give all primary nodes the same directory or S3 bucket, and restart them:",
       ),
-      copyable("backup: {vaults: [/mnt/backups/dns]}"),
+      copyable("swarmdnsd set-config backup.vaults=/mnt/backups/dns"),
     ],
   ];
 }

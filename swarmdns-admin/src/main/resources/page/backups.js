@@ -49,10 +49,11 @@ function verdict(all, problems) {
   const regions = Math.min(...saved.map(({ regions }) => regions));
   const warning = problems.find(({ severity }) => severity !== "INFO");
   const journal = problems.some(({ code }) => code === "journal") ? "" : " The journal has every later change.";
+  const isOffSite = all.vaults?.some(({ external }) => external);
   return {
-    shape: warning ? "waits" : "",
-    title: warning?.title ?? "All zones are backed up",
-    summary: `The last backup was made ${when(time)}, and copied to ${count(regions, "region")}.${journal}`,
+    shape: warning || !isOffSite ? "waits" : "",
+    title: warning?.title ?? (isOffSite ? "All zones are backed up" : "All zones are backed up, but only on the nodes"),
+    summary: `The last full backup was made ${when(time)}, and copied to ${count(regions, "region")}.${journal}`,
   };
 }
 

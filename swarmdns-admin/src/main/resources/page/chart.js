@@ -16,7 +16,7 @@ const TICK_MINUTES = [1, 2, 5, 10, 15, 30, 60, 120, 180, 360, 720, ...[1, 2, 4, 
 const MARK_PIXELS_MIN = 12;
 const TABLE_ROWS_MAX = 60;
 
-/** A few queries at the start of an interval would otherwise appear as a peak. */
+/** The rate of a shorter interval would appear as a peak or as an outage. */
 const RATE_MILLIS_MIN = 15_000;
 
 /** From this peak of queries per minute, the chart shows queries per second. */
@@ -27,7 +27,8 @@ const LAYERS = [
   { id: "answered", label: "Answered", responses: ["noerror", "referral", "truncated"] },
   { id: "nodata", label: "NODATA", responses: ["nodata"] },
   { id: "nxdomain", label: "NXDOMAIN", responses: ["nxdomain"] },
-  { id: "failed", label: "Refused, failed or dropped", responses: ["refused", "servfail", "other", "dropped"] },
+  { id: "dropped", label: "Dropped", responses: ["dropped"] },
+  { id: "failed", label: "Refused or failed", responses: ["refused", "servfail", "other"] },
 ];
 
 const sum = (numbers) => numbers.reduce((total, each) => total + each, 0);
@@ -53,11 +54,17 @@ function columnsOf(traffic, max) {
     column.counts = byLayer(responses).map((queries, i) => queries + column.counts[i]);
   }
   for (const change of changesOf(traffic)) at(change.time_millis).changes.push(change);
-  return columns.map((column) => ({
+  return columns.map((column, i) => ({
     ...column,
     isObserved: column.to > traffic.coverage.since_millis || sum(column.counts) > 0,
-    rates: column.counts.map((queries) => (queries * MINUTE) / Math.max(RATE_MILLIS_MIN, column.to - column.from)),
+    rates: ratesOf(i > 0 && column.to - column.from < RATE_MILLIS_MIN ? [columns[i - 1], column] : [column]),
   }));
+}
+
+/** Returns the average rate of each layer over adjacent columns. */
+function ratesOf(columns) {
+  const millis = Math.max(RATE_MILLIS_MIN, columns.at(-1).to - columns[0].from);
+  return LAYERS.map((_, layer) => (sum(columns.map(({ counts }) => counts[layer])) * MINUTE) / millis);
 }
 
 /** Returns round values from zero to at least the peak, in at most `max` steps. */

@@ -15,7 +15,7 @@ const STATES = {
 };
 
 /** The Cluster view lists all problems, so a long list of findings is folded. */
-const FINDINGS_SHOWN_MAX = 3;
+const FINDINGS_SHOWN_MAX = 2;
 
 /** @param {Check} check */
 function item({ title, state, findings }) {

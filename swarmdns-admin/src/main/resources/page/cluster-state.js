@@ -123,8 +123,9 @@ function condition({ liveness, digest_differs, draining, metadata }, lag, proble
 
 /** @param {NodeStatus} node */
 function roleOf({ role, vote }) {
-  if (role === "BACKUP" && !["LEADER", "VOTER"].includes(vote)) return "backup node";
-  const voting = { LEADER: "leader", VOTER: "voter" }[vote] ?? "non-voting";
+  const voting = { LEADER: "leader", VOTER: "voter" }[vote];
+  // A node without a vote in group 0 may still vote in other placement groups.
+  if (!voting) return role === "WITNESS" ? "witness" : `${role.toLowerCase()} node`;
   return role === "PRIMARY" ? voting : `${role.toLowerCase()}, ${voting}`;
 }
 

@@ -32,11 +32,15 @@ export function effectNotes(effects) {
   const delay = ttl(seconds > 60 ? 60 * Math.ceil(seconds / 60) : seconds);
   // The limits of the analysis do not affect the decision to add an answer.
   const caveats = listedEffects(effects).length > 0 ? effects.notes : [];
-  const notes = [`caches will have dropped the old answers ${delay} after the change`, ...caveats];
-  return h(
-    "p.help",
-    notes.map((note) => `${sentence(note)}. `),
-  );
+  return [
+    h("p.help", `Caches will have dropped the old answers ${delay} after the change.`),
+    caveats.length > 0 &&
+      h(
+        "details.footnote",
+        h("summary", "Limits of this preview"),
+        caveats.map((note) => `${sentence(note)}. `),
+      ),
+  ];
 }
 
 /**
@@ -134,7 +138,7 @@ export function protection(zone, reload) {
     ],
     h(
       "p",
-      `${protect ? "The guards refuse" : "When it is on, the guards refuse"} mass deletions, and changes that break answers used ${period}.`,
+      `${protect ? "Protection is on. It refuses" : "Protection is off. It would refuse"} mass deletions, and changes that break answers used ${period}.`,
     ),
     exempt.length > 0 && h("p.soft", `Exempt keys: ${exempt.join(", ")}`),
     zone.guards?.suspensions.map(({ guard, time_millis }) =>

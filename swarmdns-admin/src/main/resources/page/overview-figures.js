@@ -55,7 +55,7 @@ function failureFigure(traffic) {
   for (const { time_millis, responses, queries: all } of intervals) {
     if (Number(time_millis) + 1000 * step_seconds <= Number(until_millis) - HOUR) continue;
     queries += Number(all);
-    failed += Number(responses.refused) + Number(responses.servfail);
+    failed += Number(responses.refused) + Number(responses.servfail) + Number(responses.other);
   }
   if (queries === 0) return figure(UNKNOWN, `no queries ${period}`);
   const percent = (100 * failed) / queries;

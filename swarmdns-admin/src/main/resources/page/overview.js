@@ -19,7 +19,7 @@ import { trouble, troubledZones } from "./zone-troubles.js";
 
 /** @typedef {{ shape: string, subject: unknown, text: unknown, href: string }} Item */
 
-const PROBLEMS_LISTED_MAX = 4;
+const PROBLEMS_LISTED_MAX = 5;
 const OWN_PENDING_MAX = 1_000;
 const REFRESH_MILLIS = 15_000;
 const SLOW_REFRESH_MILLIS = 300_000;
@@ -64,6 +64,9 @@ const zoneItem = (zone) => ({
   text: trouble(zone),
   href: `#/zone${query({ name: zone.origin })}`,
 });
+
+/** The Cluster view has the reason. @param {string} tolerance */
+const withoutReason = (tolerance) => tolerance.replace(/: .*/, ".");
 
 /** The problems of the cluster and of the zones' records, and the heading that sums them up. */
 class Problems {
@@ -120,15 +123,10 @@ class Problems {
     );
     const shown = items.slice(0, PROBLEMS_LISTED_MAX);
     const row = (/** @type {Item} */ { shape, subject, text, href }) =>
-      h(
-        "li",
-        dot(shape),
-        h("div", h("b", subject), h("p.soft", text)),
-        h("a.button", { href }, "Show"),
-      );
+      h("li", dot(shape), h("div", h("b", subject), h("p.soft", text)), h("a.button", { href }, "Show"));
     const status = !obstacle.isUnknown && this.#status;
     update(this.title, this.#verdict(items));
-    update(this.summary, status && `${status.verdict.service} ${status.verdict.tolerance}`);
+    update(this.summary, status && `${status.verdict.service} ${withoutReason(status.verdict.tolerance)}`);
     update(
       this.list,
       items.length > 0
@@ -142,10 +140,11 @@ class Problems {
       items.length > shown.length &&
         h(
           "p.help",
-          `${count(items.length - shown.length, "more problem")}. Show all: `,
-          this.#ofCluster.length > 0 && h("a.link", { href: "#/swarm" }, `${this.#ofCluster.length} of the cluster`),
-          this.#ofCluster.length > 0 && zones.length > 0 && ", ",
-          zones.length > 0 && h("a.link", { href: "#/zones?only=troubled" }, `${zones.length} in zones`),
+          `${count(items.length - shown.length, "more problem")}. See `,
+          this.#ofCluster.length > 0 && h("a.link", { href: "#/swarm" }, "Cluster"),
+          this.#ofCluster.length > 0 && zones.length > 0 && " and ",
+          zones.length > 0 && h("a.link", { href: "#/zones?only=troubled" }, "the zones with problems"),
+          ".",
         ),
       this.#ofZones?.note && h("p.help", this.#ofZones.note),
     );

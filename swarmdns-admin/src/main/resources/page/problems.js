@@ -14,9 +14,9 @@ const VIEWS = {
   "views.md": ["views", "Views"],
 };
 
-/** A command ends at punctuation, at the next sentence, or at a word that continues the current sentence. */
+/** Finds a command or an option. A command ends at punctuation, at the next sentence, or at a word that continues the current sentence. */
 const COMMAND =
-  /(swarm(?:ctl|dnsd)(?: (?![A-Z][a-z]|(?:again|and|for|if|on|or|shows|to|when|with) )[^\s,;]*[^\s,;.](?:\.(?= --|[,;]))?)+)/;
+  /(swarm(?:ctl|dnsd)(?: (?![A-Z][a-z]|(?:again|and|for|if|on|or|shows|to|when|with) )[^\s,;]*[^\s,;.](?:\.(?= --))?)+|(?<= )--[a-z-]+)/;
 
 /** A node reports these problems, but their cause is another server or a client. */
 const OUTSIDE_CODES = [
@@ -81,7 +81,8 @@ export function problemSentences(problem) {
   const text = [messageOf(problem), remedyOf(problem)]
     .filter(Boolean)
     .map((each) => each.replace(/\.?$/, "."))
-    .join(" ");
+    .join(" ")
+    .replace(/"[^"]*"|\.([:,] )/g, (all, punctuation) => punctuation ?? all);
   return text.split(COMMAND).map((part, i) => (i % 2 === 1 ? h("code", part) : part));
 }
 

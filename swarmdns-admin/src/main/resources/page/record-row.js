@@ -3,7 +3,7 @@
 
 import { button, domainName, h, put } from "./dom.js";
 import { DNSSEC_TYPES } from "./record-list.js";
-import { bare, rate, relative, ttl, unicodeName, when } from "./words.js";
+import { bare, count, rate, relative, ttl, unicodeName, when } from "./words.js";
 
 const FOLDED_CHARACTERS = 100;
 
@@ -75,6 +75,14 @@ function usageOf({ usage }) {
   return ["none", usage.added_millis > 0 && h("div", `added ${when(usage.added_millis)}`)];
 }
 
+/** The other records of an RRset would still answer its queries. */
+function inUseHint({ usage, entries }) {
+  const isBusy = entries.length === 1 && usage?.queries_per_minute >= 1;
+  return (
+    isBusy && h("div.hint", `This record receives ${count(usage.queries_per_minute, "query", "queries")} per minute.`)
+  );
+}
+
 function overrideTag(text, rrset, origin, reset) {
   const label = `Reset ${relative(rrset.owner, origin)} ${rrset.type}`;
   return [" ", h("span.tag.tilde", text), reset && button("Reset", () => reset(rrset), "bare", label)];
@@ -135,6 +143,7 @@ export function recordRow(row, origin, hints, actions) {
       was?.comment && now && was.comment !== now.comment && h("del.comment", was.comment),
       remarks.length > 0 && h("div.comment", remarks.join(" · ")),
       manager && state(row) && h("div.hint", managerHint(was, manager)),
+      state(row) === "gone" && inUseHint(was.rrset),
       now?.data.startsWith(PLACEHOLDER) && h("div.hint", "This is a placeholder. Replace it with a real name server."),
       now?.other && h("div.comment", "Read as an absolute name. ", button(`Use ${now.other}`, otherwise, "bare")),
       now?.warnings?.map((text) => h("div.hint", text)),

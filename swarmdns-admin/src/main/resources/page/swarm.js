@@ -58,10 +58,13 @@ function nodeTable(nodes) {
 function routeTable(routes, { withIdle }) {
   if (routes.length === 0) return h("p.soft", "None.");
   const sorted = routes.toSorted((a, b) => ROUTE_ORDER.indexOf(a.state) - ROUTE_ORDER.indexOf(b.state));
-  const inUse = sorted.filter(({ state }) => state !== "idle");
-  const listed = (withIdle ? sorted : inUse).slice(0, ROUTES_LISTED_MAX);
-  const rows = listed.map(({ from, to, state, fault, weight, delayMillis, rate }) => [
-    `${from} → ${to}`,
+  const selected = withIdle ? sorted : sorted.filter(({ state }) => state !== "idle");
+  // The routes to one node that have the same fault share a row.
+  const alike = Map.groupBy(selected, ({ from, to, fault }) => `${fault || from} ${to}`);
+  const listed = [...alike.values()].slice(0, ROUTES_LISTED_MAX);
+  const omitted = sorted.length - listed.flat().length;
+  const rows = listed.map(([{ from, to, state, fault, weight, delayMillis, rate }, ...others]) => [
+    `${others.length > 0 ? count(others.length + 1, "node") : from} → ${to}`,
     fault ? [dot("wrong"), `Broken: ${fault}`] : state === "busy" ? routeRate(rate) : "Idle",
     !fault && `${number(100 * weight)} %`,
     !fault && `${delayMillis.toFixed(1)} ms`,
@@ -73,8 +76,7 @@ function routeTable(routes, { withIdle }) {
     h(
       "p.footnote",
       rows.length > 0 && "The weight is the reciprocal of the expected delay, relative to the node's best route. ",
-      sorted.length > rows.length &&
-        `${count(sorted.length - rows.length, "further route is", "further routes are")} not listed.`,
+      omitted > 0 && `${count(omitted, "further route is", "further routes are")} not listed.`,
     ),
   ];
 }
@@ -149,12 +151,12 @@ function addNode() {
 /** @param {Context} context */
 export async function swarm({ parameters, signal }) {
   const [title, summary, map] = [heading(), h("p.summary"), new ClusterMap()];
-  const [list, routeList] = [h("div"), h("div")];
+  const [list, routeList, source] = [h("div"), h("div"), h("p.help.source")];
   const [alerts, groups, others] = [h("div.panel"), h("div.panel"), h("div.panel")];
   const idle = checkbox("Show idle routes", { name: "idle" });
   const body = h(
     "div",
-    h("section.panel", h("div.title", h("h2", "Nodes"), button("Add a node", addNode)), list),
+    h("section.panel", h("div.title", h("h2", "Nodes"), source, button("Add a node", addNode)), list),
     alerts,
     h(
       "div.swarm",
@@ -175,11 +177,11 @@ export async function swarm({ parameters, signal }) {
     const nodes = nodesOf(status);
     const [routes, rate] = [routesOf(nodes), totalRate(nodes)];
     update(title, verdict(status));
+    update(summary, !obstacle.isUnknown && status.verdict.tolerance);
     update(
-      summary,
-      !obstacle.isUnknown && `${status.verdict.tolerance} `,
-      rate !== undefined && `${count(rate, "query", "queries")} per second. `,
-      `As ${obstacle.isUnknown ? "last " : ""}seen by ${status.asked_node}.`,
+      source,
+      rate !== undefined && `${count(rate, "query", "queries")} per second, `,
+      `as ${obstacle.isUnknown ? "last " : ""}seen by ${status.asked_node}`,
     );
     body.classList.toggle("outdated", Boolean(obstacle.isUnknown));
     update(alerts, problemPanel(status.problems, parameters.problem));

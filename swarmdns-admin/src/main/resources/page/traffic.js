@@ -10,8 +10,9 @@ import { bare, count, moment, number, sentence, when } from "./words.js";
 import { showChange } from "./zone-panels.js";
 
 const PERIODS = { "1h": "Hour", "1d": "Day", "7d": "Week", "30d": "Month", "396d": "Year" };
-const EXACT_LISTS = ["Busiest zones", "Nodes", "Responses"];
-const ROWS_MAX = 8;
+const EXACT_LISTS = ["Nodes", "Responses"];
+const ESTIMATE = new Intl.NumberFormat("en", { maximumSignificantDigits: 2 });
+const ROWS_MAX = 6;
 const REFRESH_MILLIS = 10_000;
 
 const placeOf = (zone, since) =>
@@ -33,6 +34,8 @@ function missingName(entry) {
 /** @param expanded the titles of the lists that show all their entries */
 function topList(expanded, title, column, entries, label = ({ name }) => name) {
   if (entries.length === 0) return false;
+  const isExact = EXACT_LISTS.includes(title);
+  const amount = ({ queries }) => (isExact ? number(queries) : ESTIMATE.format(Number(queries)));
   const content = h("div");
   const bar = ({ queries }) => {
     const element = h("i.bar");
@@ -41,7 +44,7 @@ function topList(expanded, title, column, entries, label = ({ name }) => name) {
   };
   const draw = () => {
     const shown = entries.filter((entry, i) => i < ROWS_MAX || entry.deleted_by || expanded.has(title));
-    const rows = shown.map((entry) => [[label(entry), bar(entry)], number(entry.queries)]);
+    const rows = shown.map((entry) => [[label(entry), bar(entry)], amount(entry)]);
     const expand = () => expanded.add(title) && draw();
     return put(
       content,
@@ -49,11 +52,7 @@ function topList(expanded, title, column, entries, label = ({ name }) => name) {
       shown.length < entries.length && button("Show more", expand, "bare", `Show more: ${title}`),
     );
   };
-  return h(
-    "section.panel",
-    h("div.title", h("h2", title), !EXACT_LISTS.includes(title) && h("span.help", "estimated")),
-    draw(),
-  );
+  return h("section.panel", h("div.title", h("h2", title), !isExact && h("span.help", "estimated")), draw());
 }
 
 function report(traffic, since, expanded) {
@@ -92,7 +91,7 @@ function report(traffic, since, expanded) {
       h("summary", "About these figures"),
       h(
         "p",
-        `Queries have been observed since ${moment(since_millis)}. The chart, the zones, the nodes and the responses are exact. `,
+        `Queries have been observed since ${moment(since_millis)}. The chart, the nodes and the responses are exact. `,
         `The other lists start at ${moment(Math.max(traffic.lists_since_millis, startOf(traffic)))}, and come from samples, so their sums can differ from the total. Times are local.`,
       ),
       warnings.map((warning) => h("p", `${sentence(warning)}.`)),

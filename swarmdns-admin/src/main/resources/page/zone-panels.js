@@ -4,10 +4,10 @@
 import { get, mayEdit, query, send, zonePath } from "./api.js";
 import { commentOf, describeChange, differenceOf, keepsSerial } from "./change-text.js";
 import { dangerSection, section } from "./controls.js";
-import { button, dialog, dot, h } from "./dom.js";
+import { button, dialog, dot, h, sheet, table } from "./dom.js";
 import { effectFields, overrides } from "./guards.js";
 import { difference, planWarnings, review } from "./review.js";
-import { bare, sentence, when } from "./words.js";
+import { bare, moment, sentence, when } from "./words.js";
 
 /** Shows a change that another view has linked to. The history decides whether the user may see it. */
 export async function showChange(origin, serial) {
@@ -34,26 +34,24 @@ export async function story(origin, length, more, undone) {
       );
     const show = async () => dialog(`Serial ${entry.serial}`, difference([await differenceOf(origin, entry)]));
     const text = await describeChange(origin, entry);
-    return h(
-      "li",
-      h("div.what", typeof text === "string" ? sentence(text) : text, entry.comment && ` (${commentOf(entry)})`),
-      h("span.soft", `${entry.author}, ${when(entry.time_millis)} `),
-      !entry.whole_zone &&
-        !keepsSerial(entry) &&
-        h(
-          "span.links",
-          button("Show", show, "bare", `Show serial ${entry.serial}`),
-          undone && button("Undo", undo, "bare", `Undo serial ${entry.serial}`),
-        ),
-    );
+    const hasDiff = !entry.whole_zone && !keepsSerial(entry);
+    return [
+      [typeof text === "string" ? sentence(text) : text, entry.comment && h("p.help", commentOf(entry))],
+      entry.author,
+      h("span", { title: moment(entry.time_millis) }, when(entry.time_millis)),
+      entry.serial,
+      hasDiff && [
+        button("Show", show, "bare", `Show serial ${entry.serial}`),
+        undone && button("Undo", undo, "bare", `Undo serial ${entry.serial}`),
+      ],
+    ];
   });
   if (items.length === 0) return h("p.soft", "No changes are recorded.");
-  return section(
-    "Changes",
-    false,
-    h("ol.history", await Promise.all(items)),
-    (history.more || entries.length > length) && button("Earlier changes", more),
-  );
+  const columns = ["Change", "Author.soft", "Time.state.soft", "Serial.num.wide.soft", ".actions"];
+  return [
+    sheet(table(columns, await Promise.all(items), "stacked.history")),
+    (history.more || entries.length > length) && h("p.more", button("Earlier changes", more)),
+  ];
 }
 
 export function dangerousActions(zone, reload) {
@@ -62,8 +60,7 @@ export function dangerousActions(zone, reload) {
     text,
     button(verb, () => dialog(`${verb}: ${bare(zone.origin)}`, h("p", text), verb, run), "danger"),
   ];
-  const deletion =
-    "All nodes stop serving a deleted zone. For a limited time, you can restore it under Zones > Deleted.";
+  const deletion = "All nodes stop serving a deleted zone. For 30 days, you can restore it under Zones > Deleted.";
   const remove = async () => {
     const changeset = { zones: [{ origin: zone.origin, remove: true }] };
     // The deletion of a secondary zone or a catalog has no preview, because the zone must be detached first.
