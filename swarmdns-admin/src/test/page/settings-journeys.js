@@ -49,7 +49,7 @@ test("the history counts only authored RRsets, and never covers Commit", async (
   await page.getByRole("button", { name: /^Commit/ }).waitFor();
   const isOnTop = await page.locator(".draft").evaluate((bar) => {
     const { x, y, width, height } = bar.getBoundingClientRect();
-    scrollBy(0, document.querySelector(".story li").getBoundingClientRect().y - y - height / 2 + 5);
+    scrollBy(0, document.querySelector(".history tbody tr").getBoundingClientRect().y - y - height / 2 + 5);
     return bar.contains(document.elementFromPoint(x + width / 2, y + height / 2));
   });
   assert.ok(isOnTop);
@@ -81,7 +81,7 @@ test("a zone becomes private, gets a query grant after a confirmation, and becom
   await saved();
   await see("Everyone can query this zone");
   await showTab("History");
-  await see("Changed without a new serial (made public)");
+  await see("Changed without a new serial", page.locator(".history tr", { hasText: "made public" }));
   await showTab("Settings");
 });
 

@@ -45,7 +45,7 @@ test("the first zone is created in the browser, and all tabs sign in and out tog
   await profile.close();
 });
 
-test("a link signs the user in, and the first view loads less than 200 kB", async (t) => {
+test("a link signs the user in, and the first view loads less than 130 kB besides the fonts", async (t) => {
   const names = [
     "shop.example",
     "example.com",
@@ -60,10 +60,13 @@ test("a link signs the user in, and the first view loads less than 200 kB", asyn
   for (const text of ["more created", / since \d\d:\d\d$/, "nothing can be restored"]) await see(text);
   const [millis, bytes] = await page.evaluate(() => [
     performance.now(),
-    performance.getEntries().reduce((sum, each) => sum + (each.transferSize ?? 0), 0),
+    performance
+      .getEntries()
+      .filter(({ name }) => !name.endsWith(".woff2"))
+      .reduce((sum, each) => sum + (each.transferSize ?? 0), 0),
   ]);
-  t.diagnostic(`first view, including sign-in: ${bytes} bytes, ${Math.round(millis)} ms`);
-  assert.ok(bytes < 200_000);
+  t.diagnostic(`first view, without the fonts: ${bytes} bytes, ${Math.round(millis)} ms`);
+  assert.ok(bytes < 130_000);
   const fonts = await page.evaluate(async () =>
     [...(await document.fonts.ready)].filter(({ status }) => status === "loaded").map(({ family }) => family),
   );

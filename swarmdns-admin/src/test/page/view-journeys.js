@@ -100,6 +100,6 @@ test("a view is created with a warning, reordered, given an overlay and deleted"
   await click("Delete lab");
   await confirm("Delete view");
   await saved();
-  assert.equal(await page.locator("tbody tr").count(), 1);
+  assert.deepEqual(await page.locator("tbody .name").allTextContents(), ["office", "Default view"]);
   await visit("zones");
 });

@@ -22,7 +22,7 @@ const AUDIT_ENTRIES = 50;
 const HISTORY_ENTRIES = 20;
 
 /** The audit log records these steps, but they change nothing that a reader of the overview looks for. */
-const INCIDENTAL = /^(signed in to the web page|created a sign-in link|zone \S+ is in placement group)/;
+const INCIDENTAL = /^(signed in to the web page|(created )?a sign-in link|zone \S+ is in placement group)/;
 
 /**
  * @param {string} origin

@@ -161,8 +161,9 @@ export async function swarm({ parameters, signal }) {
     h(
       "div.swarm",
       panel("Gossip and pheromone routing", map.element),
-      h("div", groups, h("section.panel", h("div.title", h("h2", "Routes"), idle), routeList), others),
+      h("div", groups, h("section.panel", h("div.title", h("h2", "Routes"), idle), routeList)),
     ),
+    others,
   );
   title.setAttribute("aria-live", "polite");
   /** @type {Status} */
