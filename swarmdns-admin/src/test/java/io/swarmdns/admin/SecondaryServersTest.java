@@ -334,7 +334,14 @@ class SecondaryServersTest {
       assertEquals("signed.org.", secondary.notifies.getFirst().zone());
       Poll.until(
           "the first zone is still unsigned",
-          () -> sendNotify(ZONE).getFirst().getProblem().equals("responds with REFUSED"));
+          () ->
+              sendNotify(ZONE)
+                  .getFirst()
+                  .getProblem()
+                  .startsWith("refuses NOTIFY from 127.0.0.1 (REFUSED); allow"));
+      Poll.until(
+          "the list has the remedy",
+          () -> status().getProblem().contains("transfers.source-addresses"));
       var keys = node.admin().listKeys(ListKeysRequest.getDefaultInstance()).toString();
       assertTrue(keys.contains("secondary " + secondary.address()), keys);
 

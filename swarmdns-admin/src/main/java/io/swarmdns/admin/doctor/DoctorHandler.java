@@ -8,6 +8,7 @@ import io.swarmdns.admin.doctor.Checklist.Item;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminChannel;
 import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.authority.notify.SecondaryReply;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.problem.ProblemMessages;
@@ -227,13 +228,7 @@ public record DoctorHandler(AdminContext context, BindableService service) {
               list,
               Item.SECONDARIES)) {
         node.getRefusingSecondariesMap()
-            .forEach((server, zone) ->
-                list.add(
-                    Item.SECONDARIES,
-                    State.FAILED,
-                    "%s refuses NOTIFY for %s from %s; list all nodes as its primary servers"
-                        .formatted(server, zone, node.getNode()),
-                    ShellCommand.of("swarmctl zone show", zone, "--peer", "bind")));
+            .forEach((server, zone) -> addRefusal(node, server, zone, list));
         Set.copyOf(node.getSilentSecondariesList())
             .forEach(server ->
                 list.add(
@@ -243,6 +238,29 @@ public record DoctorHandler(AdminContext context, BindableService service) {
                         .formatted(server, node.getNode()),
                     ShellCommand.of("swarmctl secondary list")));
       }
+    }
+  }
+
+  private static void addRefusal(NodeExamination node, String server, String zone, Checklist list) {
+    var refusal = "%s refuses NOTIFY for %s from %s".formatted(server, zone, node.getNode());
+    var source = node.getNotifySourcesOrDefault(server, "");
+    if (source.isEmpty()) {
+      // The server has sent another error, or the node runs an earlier version.
+      list.add(
+          Item.SECONDARIES,
+          State.FAILED,
+          refusal + "; check the server's TSIG key and its list of primary servers",
+          ShellCommand.of("swarmctl zone notify", zone));
+    } else {
+      list.add(
+          Item.SECONDARIES,
+          State.FAILED,
+          refusal
+              + ", which sends from "
+              + source
+              + "; "
+              + SecondaryReply.NotifyRefused.remedy(source),
+          ShellCommand.of("swarmctl zone show", zone, "--peer", "bind"));
     }
   }
 

@@ -10,6 +10,7 @@ import io.swarmdns.authority.notify.SecondaryReply;
 import io.swarmdns.proto.ExamineNodeRequest;
 import io.swarmdns.proto.NodeExamination;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.text.AddressText;
 import java.nio.file.Files;
 import java.util.stream.Stream;
 
@@ -55,7 +56,11 @@ public record NodeExaminer(AdminContext context, IssuerStore issuer) {
                 context.locator().groupOf(id).orElse(0),
                 zone.get().serial())
             .forEach((server, reply) -> {
-              if (reply instanceof SecondaryReply.Refused) {
+              if (reply instanceof SecondaryReply.NotifyRefused refused) {
+                facts.putRefusingSecondaries(server.address().toString(), id.toString());
+                facts.putNotifySources(
+                    server.address().toString(), AddressText.of(refused.source()));
+              } else if (reply instanceof SecondaryReply.Refused) {
                 facts.putRefusingSecondaries(server.address().toString(), id.toString());
               } else if (reply instanceof SecondaryReply.NoResponse) {
                 facts.addSilentSecondaries(server.address().toString());

@@ -100,7 +100,7 @@ public record SecondaryListHandler(AdminContext context) {
         .setZonesAhead(state.zonesAhead())
         .setBehindSeconds(state.behindMillis() / 1_000)
         .addAllExamples(state.examples().stream().map(ZoneId::toString).toList())
-        .setProblem(state.problem())
+        .setProblem(state.problemAndRemedy())
         .build();
   }
 

@@ -274,7 +274,9 @@ public record SecondaryServerHandler(AdminContext context, GroupHandlerRegistry 
       case SecondaryReply.Serial(int serial) -> shown.setSerial(serial);
       case SecondaryReply.Ahead ahead -> shown.setSerial(ahead.serial());
       case SecondaryReply.Refused(String reason) -> shown.setProblem(reason);
-      case SecondaryReply.NoResponse(String reason) -> shown.setProblem(reason);
+      case SecondaryReply.NotifyRefused refused -> shown.setProblem(refused.reasonAndRemedy());
+      case SecondaryReply.NoResponse(String reason) ->
+          shown.setProblem(reason).setUnreachable(true);
     };
   }
 }

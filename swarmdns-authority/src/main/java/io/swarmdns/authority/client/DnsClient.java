@@ -6,6 +6,7 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import java.io.IOException;
 import java.net.DatagramPacket;
+import java.net.InetAddress;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -187,6 +188,13 @@ public record DnsClient(
         }
       }
       throw new SocketTimeoutException();
+    }
+  }
+
+  /// Returns the local address from which UDP requests to the server are sent. Sends nothing.
+  public InetAddress sourceAddress(ServerAddress server) throws IOException {
+    try (var socket = sockets.openUdp(server)) {
+      return socket.getLocalAddress();
     }
   }
 

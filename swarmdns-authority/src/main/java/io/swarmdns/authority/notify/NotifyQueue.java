@@ -263,6 +263,7 @@ final class NotifyQueue {
         }
       }
       case SecondaryReply.Refused _,
+          SecondaryReply.NotifyRefused _,
           SecondaryReply.Acknowledged _,
           SecondaryReply.Serial _,
           SecondaryReply.Ahead _ ->
@@ -320,7 +321,10 @@ final class NotifyQueue {
             .distinct()
             .limit(EXAMPLES_MAX)
             .toList(),
-        first.map(this::cause).orElse(""));
+        first.map(this::cause).orElse(""),
+        first
+            .filter(zone -> contact != Reachability.UNREACHABLE && zone.ahead().isEmpty())
+            .flatMap(PendingNotify::refusal));
   }
 
   private String cause(PendingNotify zone) {

@@ -328,7 +328,13 @@ final class NotifySender {
   private SecondaryReply exchangeUdp(
       TargetServer server, NotifyAction action, OutboundQuery query) {
     try {
-      return SecondaryReply.of(action, client.sendUdp(server, query, TIMEOUT));
+      var response = client.sendUdp(server, query, TIMEOUT);
+      if (action == NotifyAction.NOTIFY
+          && SecondaryReply.NotifyRefused.isRefusal(response.rcode())) {
+        return new SecondaryReply.NotifyRefused(
+            client.sourceAddress(server.address()), response.rcode());
+      }
+      return SecondaryReply.of(action, response);
     } catch (SocketTimeoutException | TransferFailed e) {
       return new SecondaryReply.NoResponse("does not respond");
     } catch (PortUnreachableException e) {

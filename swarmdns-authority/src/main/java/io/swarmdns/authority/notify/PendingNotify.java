@@ -47,6 +47,9 @@ final class PendingNotify {
 
   private String queryError = "";
 
+  /// The server's last response to a NOTIFY, if that was a refusal.
+  private Optional<SecondaryReply.NotifyRefused> refusal = Optional.empty();
+
   PendingNotify(ChangedZone zone, long nowMillis) {
     this.zone = zone;
     sinceMillis = nowMillis;
@@ -81,7 +84,13 @@ final class PendingNotify {
   /// queries alternate and often fail differently, so the error of the NOTIFY always takes
   /// precedence.
   String error() {
-    return notifyError.isEmpty() ? queryError : notifyError;
+    return refusal
+        .map(SecondaryReply.NotifyRefused::reason)
+        .orElse(notifyError.isEmpty() ? queryError : notifyError);
+  }
+
+  Optional<SecondaryReply.NotifyRefused> refusal() {
+    return refusal;
   }
 
   long dueMillis() {
@@ -116,7 +125,13 @@ final class PendingNotify {
     if (!(reply instanceof SecondaryReply.NoResponse)) {
       var error = reply instanceof SecondaryReply.Refused(String reason) ? reason : "";
       switch (task.type()) {
-        case NOTIFY -> notifyError = error;
+        case NOTIFY -> {
+          notifyError = error;
+          refusal =
+              reply instanceof SecondaryReply.NotifyRefused refused
+                  ? Optional.of(refused)
+                  : Optional.empty();
+        }
         case SOA_QUERY -> queryError = error;
       }
     }

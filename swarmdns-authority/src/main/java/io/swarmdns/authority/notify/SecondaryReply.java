@@ -5,6 +5,8 @@ import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.zone.name.Rcode;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.text.AddressText;
+import java.net.InetAddress;
 
 /// The result of a message to a secondary server.
 public sealed interface SecondaryReply {
@@ -27,6 +29,30 @@ public sealed interface SecondaryReply {
   ///
   /// @param reason completes a sentence about the server, such as `responds with REFUSED`
   record Refused(String reason) implements SecondaryReply {}
+
+  /// The server has rejected a NOTIFY, usually because of its source address (RFC 1996 §3.10).
+  ///
+  /// @param source the local address from which the NOTIFY was sent
+  record NotifyRefused(InetAddress source, int rcode) implements SecondaryReply {
+    /// Knot DNS responds with NOTAUTH if its ACL denies a NOTIFY.
+    static boolean isRefusal(int rcode) {
+      return rcode == Rcode.REFUSED || rcode == Rcode.NOTAUTH;
+    }
+
+    /// Completes a sentence about the server.
+    public String reason() {
+      return "refuses NOTIFY from %s (%s)".formatted(AddressText.of(source), Rcode.name(rcode));
+    }
+
+    public String reasonAndRemedy() {
+      return reason() + "; " + remedy(AddressText.of(source));
+    }
+
+    public static String remedy(String source) {
+      return "allow NOTIFY for the zone from %s on that server, or set transfers.source-addresses on each node to an address that the server allows"
+          .formatted(source);
+    }
+  }
 
   /// @param reason completes a sentence about the server, such as `does not respond`
   record NoResponse(String reason) implements SecondaryReply {}

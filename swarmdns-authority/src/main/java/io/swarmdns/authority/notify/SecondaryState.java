@@ -2,6 +2,7 @@ package io.swarmdns.authority.notify;
 
 import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
+import java.util.Optional;
 
 /// The state of a secondary server, for the zones that this node sends NOTIFY for.
 ///
@@ -12,6 +13,7 @@ import java.util.List;
 /// @param behindMillis how long the oldest of those zones has been pending
 /// @param examples a few of those zones
 /// @param problem why the first of `examples` is behind; empty if no error is known
+/// @param refusal present if `problem` is a refused NOTIFY
 public record SecondaryState(
     SecondaryServer server,
     Reachability contact,
@@ -19,7 +21,13 @@ public record SecondaryState(
     int zonesAhead,
     long behindMillis,
     List<ZoneId> examples,
-    String problem) {
+    String problem,
+    Optional<SecondaryReply.NotifyRefused> refusal) {
+  /// Returns `problem`, followed by its remedy if one is known.
+  public String problemAndRemedy() {
+    return refusal.map(SecondaryReply.NotifyRefused::reasonAndRemedy).orElse(problem);
+  }
+
   /// Whether the server responded to the most recent message.
   public enum Reachability {
     /// No message has been sent to the server yet, or its pending zones were dropped.

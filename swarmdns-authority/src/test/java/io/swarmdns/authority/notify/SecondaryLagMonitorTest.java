@@ -30,7 +30,8 @@ class SecondaryLagMonitorTest {
                 0,
                 since.toMillis(),
                 examples,
-                "does not answer")));
+                "does not answer",
+                Optional.empty())));
   }
 
   @Test

@@ -1,6 +1,8 @@
 package io.swarmdns.server.warning;
 
 import io.swarmdns.authority.alias.AliasJob;
+import io.swarmdns.authority.notify.SecondaryReply;
+import io.swarmdns.authority.notify.SecondaryState;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
@@ -14,6 +16,7 @@ import io.swarmdns.server.metrics.SecondarySummary;
 import io.swarmdns.server.status.NodeStatus;
 import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.text.AddressText;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -234,8 +237,19 @@ public final class NodeWarnings {
                         + ": it "
                         + (first.problem().isEmpty()
                             ? "has not transferred the zone"
-                            : truncate(first.problem())))
+                            : truncate(first.problem())),
+                    remedyForSecondary(first))
                 .about("server " + first.server().address()));
+  }
+
+  private static Remedy remedyForSecondary(SecondaryState state) {
+    return state
+        .refusal()
+        .map(refusal ->
+            Remedy.of(
+                "To fix this, ",
+                SecondaryReply.NotifyRefused.remedy(AddressText.of(refusal.source()))))
+        .orElseGet(() -> Remedy.of(ProblemKind.SECONDARIES.remedy()));
   }
 
   public static Optional<Problem> ofAliases(List<AliasJob.Failure> failures) {

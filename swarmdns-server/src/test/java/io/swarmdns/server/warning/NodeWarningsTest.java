@@ -11,6 +11,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.swarmdns.authority.alias.AliasJob;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.notify.NotifyOptions;
+import io.swarmdns.authority.notify.SecondaryReply;
 import io.swarmdns.authority.notify.SecondaryServer;
 import io.swarmdns.authority.notify.SecondaryState;
 import io.swarmdns.authority.problem.Problem;
@@ -32,6 +33,7 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.Rcode;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -144,12 +146,38 @@ class NodeWarningsTest {
             0,
             90_000,
             List.of(ZoneId.ofOrigin("example.org")),
-            "responds with REFUSED");
+            "responds with REFUSED",
+            Optional.empty());
     assertEquals(
         "secondary server 192.0.2.53:53 has been out of date for more than a minute on zone example.org. (and 2 more): it responds with REFUSED",
         NodeWarnings.ofSecondaries(new SecondarySummary(1, 3, 0, 0, 0, Optional.of(state)))
             .orElseThrow()
             .message());
+  }
+
+  @Test
+  void aRefusedNotifyHasItsOwnRemedy() {
+    var options =
+        new NotifyOptions(Optional.empty(), List.of(), Map.of(), /* includesPrivate= */ false);
+    var refusal =
+        new SecondaryReply.NotifyRefused(InetAddress.ofLiteral("192.0.2.1"), Rcode.REFUSED);
+    var state =
+        new SecondaryState(
+            new SecondaryServer(ServerAddress.parse("192.0.2.53"), options),
+            SecondaryState.Reachability.REACHABLE,
+            1,
+            0,
+            90_000,
+            List.of(ZoneId.ofOrigin("example.org")),
+            refusal.reason(),
+            Optional.of(refusal));
+    var text =
+        NodeWarnings.ofSecondaries(new SecondarySummary(1, 1, 0, 0, 0, Optional.of(state)))
+            .orElseThrow()
+            .text();
+    assertTrue(
+        text.contains("it refuses NOTIFY from 192.0.2.1 (REFUSED). To fix this, allow NOTIFY"),
+        text);
   }
 
   @Test
