@@ -44,7 +44,6 @@ import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.InvalidTextException;
 import io.swarmdns.zone.input.InvalidInputException;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.lang.reflect.AnnotatedElement;
 import java.util.List;
@@ -177,8 +176,11 @@ public final class Main extends CommandGroup implements RootCommand {
         .setParameterExceptionHandler((e, args) ->
             // The intended command may be missing from the partial tree, so parse again with the
             // full tree.
-            isPart ? commandLine(context, List.of()).execute(args) : UsageErrors.report(e, args))
-        .setExecutionExceptionHandler((e, commandLine, result) -> handleFailure(e, commandLine));
+            isPart
+                ? commandLine(context, List.of()).execute(args)
+                : UsageErrors.report(e, args, context.terminal()))
+        .setExecutionExceptionHandler(
+            (e, commandLine, result) -> handleFailure(e, context.terminal()));
   }
 
   private static int helpWidth(Terminal terminal) {
@@ -202,9 +204,8 @@ public final class Main extends CommandGroup implements RootCommand {
     return output;
   }
 
-  private static int handleFailure(Exception e, CommandLine command) {
-    command.getOut().flush();
-    PrintWriter err = command.getErr();
+  private static int handleFailure(Exception e, Terminal terminal) {
+    terminal.out().flush();
     CommandFailure failure =
         switch (e) {
           case CommandFailure known -> known;
@@ -212,7 +213,7 @@ public final class Main extends CommandGroup implements RootCommand {
               CommandFailure.usage(String.valueOf(e.getMessage()));
           default -> CommandFailure.failed(text(e));
         };
-    failure.lines().forEach(line -> err.println("swarmctl: " + Printable.of(line)));
+    failure.lines().forEach(line -> terminal.printMessage("swarmctl: " + Printable.of(line)));
     return failure.exitCode().number();
   }
 

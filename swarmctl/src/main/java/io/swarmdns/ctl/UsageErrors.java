@@ -2,6 +2,7 @@ package io.swarmdns.ctl;
 
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Printable;
+import io.swarmdns.ctl.output.Terminal;
 import io.swarmdns.system.ShellCommand;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,7 +21,7 @@ final class UsageErrors {
   private UsageErrors() {}
 
   /// Prints the message and returns the exit code. The whole command tree must have been built.
-  static int report(ParameterException e, String... args) {
+  static int report(ParameterException e, String[] args, Terminal terminal) {
     var command = e.getCommandLine();
     var root = command.getCommandSpec().root().commandLine();
     var err = command.getErr();
@@ -34,7 +35,7 @@ final class UsageErrors {
       guesses.forEach(guess -> printSuggestion(root, guess, List.of(args)));
     } else {
       var name = command.getCommandSpec().qualifiedName();
-      err.println(name + ": " + Printable.of(String.valueOf(e.getMessage())));
+      terminal.printMessage(name + ": " + Printable.of(String.valueOf(e.getMessage())));
       var hints =
           e instanceof UnmatchedArgumentException unknown
               ? TopicHints.of(unknown.getUnmatched())

@@ -92,6 +92,7 @@ class SecondaryCommandTest {
           .addSecondaries(
               ZoneAtSecondary.newBuilder()
                   .setAddress("192.0.2.54:53")
+                  .setUnreachable(true)
                   .setProblem("does not answer"));
     }
 
@@ -151,7 +152,16 @@ class SecondaryCommandTest {
       assertTrue(show.out().matches("(?s).*192.0.2.53:53 +6 +behind.*"), show.out());
       var notify = cli.run("zone", "notify", "example.org");
       assertEquals(1, notify.code(), "one secondary server does not respond");
-      assertTrue(notify.out().contains("does not answer"), notify.out());
+      assertTrue(notify.out().matches("(?s).* told.* failed +does not answer.*"), notify.out());
+
+      cli.terminal(80, false);
+      assertTrue(
+          cli.run("zone", "notify", "example.org")
+              .out()
+              .matches("(?s).* notified.* unreachable .*"));
+      assertTrue(cli.run("secondary", "show", "example.org").out().contains(" unreachable "));
+      assertTrue(cli.run("secondary", "list").out().contains(" unreachable "));
+      assertTrue(cli.run("secondary", "list", "-o", "json").out().contains("\"silent\""));
     }
   }
 }

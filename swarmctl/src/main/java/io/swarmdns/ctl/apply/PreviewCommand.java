@@ -163,7 +163,7 @@ abstract class PreviewCommand extends SwarmCommand {
               throw CommandFailure.refused(
                   advice + "; add the line, or move the file out of the directory");
             }
-            session.terminal().err().println("swarmctl: " + Printable.of(advice));
+            session.terminal().printMessage("swarmctl: " + Printable.of(advice));
           });
     }
   }
@@ -271,7 +271,7 @@ abstract class PreviewCommand extends SwarmCommand {
       if (rejected.contains(file.zone())) {
         ZoneNameChecks.adviceForOtherZone(file)
             .ifPresent(
-                advice -> session.terminal().err().println("swarmctl: " + Printable.of(advice)));
+                advice -> session.terminal().printMessage("swarmctl: " + Printable.of(advice)));
       }
     }
   }
@@ -283,7 +283,7 @@ abstract class PreviewCommand extends SwarmCommand {
       if (file.isZoneLost()) {
         session.warn(line);
       } else {
-        session.terminal().err().println("swarmctl: " + Printable.of(line));
+        session.terminal().printMessage("swarmctl: " + Printable.of(line));
       }
     }
   }
@@ -347,7 +347,7 @@ abstract class PreviewCommand extends SwarmCommand {
   final void printSummary(CommandSession session, String sum) {
     if (plans.size() > 1 && !session.isJson()) {
       session.terminal().out().flush();
-      session.terminal().err().println("swarmctl: " + sum);
+      session.terminal().printMessage("swarmctl: " + sum);
     }
   }
 

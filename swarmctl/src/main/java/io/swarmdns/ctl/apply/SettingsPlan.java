@@ -186,7 +186,7 @@ public final class SettingsPlan {
     session.terminal().out().flush();
     for (var failure : reply.getFailuresList()) {
       problems.add(failure.getSubject() + ": " + failure.getMessage());
-      session.terminal().err().println("swarmctl: " + Printable.of(problems.getLast()));
+      session.terminal().printMessage("swarmctl: " + Printable.of(problems.getLast()));
     }
     return reply.getFailuresCount() > 0
         ? ExitCode.REFUSED

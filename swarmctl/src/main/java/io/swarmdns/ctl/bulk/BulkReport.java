@@ -73,7 +73,7 @@ public final class BulkReport {
   }
 
   private Consumer<JsonOutput> failure(String zone, String why) {
-    session.terminal().err().println(Printable.of("swarmctl: " + zone + " " + why));
+    session.terminal().printMessage(Printable.of("swarmctl: " + zone + " " + why));
     return fields -> fields.field("outcome", "failed").field("reason", why);
   }
 

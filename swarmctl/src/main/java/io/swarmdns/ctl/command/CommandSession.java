@@ -53,6 +53,11 @@ public record CommandSession(
     return format == OutputFormat.JSON;
   }
 
+  /// Whether the output is text on a terminal. Pipes and JSON keep the released values.
+  public boolean isForPerson() {
+    return !isJson() && terminal().isTerminal();
+  }
+
   public JsonOutput json() {
     return new JsonOutput(terminal().out());
   }
@@ -67,7 +72,7 @@ public record CommandSession(
   /// Prints a remark to standard error. It is not a warning, so `--strict` ignores it.
   public void note(String text) {
     terminal().out().flush();
-    terminal().err().println("swarmctl: " + Printable.of(text));
+    terminal().printMessage("swarmctl: " + Printable.of(text));
   }
 
   /// Prints a warning to standard error. Prints nothing if `text` is empty.
@@ -75,7 +80,7 @@ public record CommandSession(
     if (!text.isEmpty()) {
       warningCount.incrementAndGet();
       terminal().out().flush();
-      terminal().err().println("swarmctl: warning: " + Printable.of(text));
+      terminal().printMessage("swarmctl: warning: " + Printable.of(text));
     }
   }
 
@@ -97,7 +102,7 @@ public record CommandSession(
               ? "swarmctl"
               : file + ":" + Integer.toUnsignedString(warning.getLine());
       String advice = warning.getAdvice().isEmpty() ? "" : " (" + warning.getAdvice() + ")";
-      terminal().err().println(Printable.of(place + ": warning: " + warning.getMessage() + advice));
+      terminal().printMessage(Printable.of(place + ": warning: " + warning.getMessage() + advice));
     }
   }
 

@@ -161,6 +161,9 @@ public final class DnssecCommand extends CommandGroup {
               + nextStep(signing)
               + "see swarmctl dnssec status "
               + ShellCommand.word(zone.id()));
+      session.note(
+          "to see the future DS record anyway, read the field ds of: "
+              + ShellCommand.of("swarmctl dnssec keys", zone.id(), "-o", "json"));
     }
   }
 

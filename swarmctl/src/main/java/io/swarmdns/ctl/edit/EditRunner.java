@@ -377,7 +377,7 @@ public final class EditRunner implements EditSubmitter.Listener {
   @Override
   public void retrying(String why) {
     if (++retries <= REPORTED_RETRIES_MAX) {
-      session.terminal().err().println("swarmctl: " + why + "; retrying");
+      session.terminal().printMessage("swarmctl: " + why + "; retrying");
     }
   }
 
@@ -431,7 +431,7 @@ public final class EditRunner implements EditSubmitter.Listener {
 
   private void printErrors(List<String> lines) {
     session.terminal().out().flush();
-    lines.forEach(line -> session.terminal().err().println("swarmctl: " + line));
+    lines.forEach(line -> session.terminal().printMessage("swarmctl: " + line));
   }
 
   /// Writes the outcome as fields of a JSON object.

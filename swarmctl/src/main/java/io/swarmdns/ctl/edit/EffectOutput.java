@@ -55,7 +55,7 @@ record EffectOutput(ChangeEffects effects) {
                 "the guard %s will refuse this change: %s (%s)"
                     .formatted(each.getGuard(), each.getReason(), each.getRemedy())));
     session.terminal().out().flush();
-    lines.stream().map(Printable::of).forEach(session.terminal().err()::println);
+    lines.stream().map(Printable::of).forEach(session.terminal()::printMessage);
     session.terminal().err().flush();
   }
 

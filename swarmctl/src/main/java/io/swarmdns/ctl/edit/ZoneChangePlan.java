@@ -222,7 +222,7 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
   public void printRefusal(CommandSession session, String file) {
     if (refused != null) {
       session.terminal().out().flush();
-      RefusalText.lines(refused, file).forEach(line -> session.terminal().err().println(line));
+      RefusalText.lines(refused, file).forEach(line -> session.terminal().printMessage(line));
     }
   }
 

@@ -2,6 +2,7 @@ package io.swarmdns.ctl.output;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Breaks text into lines at spaces. A word that is longer than a line stays whole, so that a key
@@ -10,7 +11,29 @@ public final class LineWrapper {
   /// A suggested command, which is assumed to end with its clause.
   private static final Pattern COMMAND = Pattern.compile("\\bswarm(ctl|dnsd) .*?(?=[,;.] [^ -]|$)");
 
+  /// The parts of a message that stay on one line: its prefix, and commands. A command continues to
+  /// the next comma, semicolon or sentence outside quotes, because a zone name ends in a dot.
+  private static final Pattern UNBREAKABLE =
+      Pattern.compile(
+          "^swarmctl[\\w -]*: +|^ +|(\\bswarm(ctl|dnsd) |(?<=\\b(run|write): ))"
+              + "(?:'[^']*'|\"[^\"]*\"|(?![,;] |\\. [A-Z][a-z]).)*+");
+
+  /// Stands for a space that is not a break. [Printable] escapes this character in all messages.
+  private static final char FIXED_SPACE = '\0';
+
+  private static final String MESSAGE_INDENT = "  ";
+
   private LineWrapper() {}
+
+  /// Wraps a warning or an error. A command is never split, even if it is wider than the line.
+  static String wrapMessage(String message, int width) {
+    var fixed =
+        UNBREAKABLE
+            .matcher(message)
+            .replaceAll(part -> Matcher.quoteReplacement(part.group().replace(' ', FIXED_SPACE)));
+    return String.join("\n" + MESSAGE_INDENT, wrap(fixed, width - MESSAGE_INDENT.length()))
+        .replace(FIXED_SPACE, ' ');
+  }
 
   /// Prints text after a label. On a terminal, the text is wrapped and its further lines are
   /// aligned with the first.

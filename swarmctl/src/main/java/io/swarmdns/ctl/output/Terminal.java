@@ -77,6 +77,14 @@ public record Terminal(
     err.flush();
   }
 
+  /// Prints a warning, an error or a remark to standard error. A terminal gets wrapped lines.
+  public void printMessage(String message) {
+    for (var line : message.split("\n", -1)) {
+      err.println(
+          isTerminal() && line.length() > columns ? LineWrapper.wrapMessage(line, columns) : line);
+    }
+  }
+
   /// Prompts for yes or no. Any answer other than yes, including the end of input, counts as no.
   public boolean confirm(String question) {
     String answer = prompt(question + " [y/N] ").toLowerCase(Locale.ROOT);

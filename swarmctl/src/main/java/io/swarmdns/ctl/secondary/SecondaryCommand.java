@@ -48,7 +48,7 @@ public final class SecondaryCommand extends CommandGroup {
         "",
         "STATE is current, behind (the server is not known to have the latest"
             + " serial of some zones), ahead (the server has a higher serial than the"
-            + " cluster, and does not transfer changes), silent (the server does not respond),"
+            + " cluster, and does not transfer changes), unreachable (the server does not respond; silent in a pipe and in JSON),"
             + " or empty if"
             + " no NOTIFY has been sent to it yet. LAG (S) is how many seconds the server has"
             + " been behind, and EXAMPLE ZONES names some of the affected zones. ALSO-NOTIFY is the number of"
@@ -61,7 +61,7 @@ public final class SecondaryCommand extends CommandGroup {
     var columns =
         Columns.<SecondaryStatus>none()
             .with("SECONDARY", "address", status -> status.getSetting().getAddress())
-            .with("STATE", "state", SecondaryCommand::state)
+            .with("STATE", "state", this::state)
             .with("ZONES BEHIND", "zones_behind", SecondaryStatus::getZonesBehind)
             .withDetail("ZONES AHEAD", "zones_ahead", SecondaryStatus::getZonesAhead)
             .with("LAG (S)", "behind_seconds", SecondaryCommand::behind)
@@ -87,11 +87,11 @@ public final class SecondaryCommand extends CommandGroup {
         columns, "secondaries", "no secondary servers are configured", reply.getSecondariesList());
   }
 
-  private static @Nullable Object state(SecondaryStatus status) {
+  private @Nullable Object state(SecondaryStatus status) {
     return switch (status.getContact()) {
       case REACHED ->
           status.getZonesAhead() > 0 ? "ahead" : status.getZonesBehind() > 0 ? "behind" : "current";
-      case SILENT_SECONDARY -> "silent";
+      case SILENT_SECONDARY -> session.isForPerson() ? "unreachable" : "silent";
       case CONTACT_UNSPECIFIED, UNRECOGNIZED -> null;
     };
   }

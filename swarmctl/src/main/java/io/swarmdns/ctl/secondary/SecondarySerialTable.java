@@ -22,7 +22,7 @@ public final class SecondarySerialTable {
             .with(
                 "STATE",
                 "state",
-                each -> each.getProblem().isEmpty() ? state.apply(each) : "failed")
+                each -> each.getProblem().isEmpty() ? state.apply(each) : failure(session, each))
             .with("PROBLEM", "problem", each -> Cells.orNull(each.getProblem()));
     if (zone.getSecondariesList().stream().anyMatch(each -> !each.getView().isEmpty())) {
       columns = columns.with("VIEW", "view", each -> Cells.orNull(each.getView()));
@@ -32,6 +32,10 @@ public final class SecondarySerialTable {
         "secondaries",
         "no secondary servers are configured for this zone",
         zone.getSecondariesList());
+  }
+
+  private static String failure(CommandSession session, ZoneAtSecondary each) {
+    return each.getUnreachable() && session.isForPerson() ? "unreachable" : "failed";
   }
 
   private static @Nullable Object serial(ZoneAtSecondary each) {

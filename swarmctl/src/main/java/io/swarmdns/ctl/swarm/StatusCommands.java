@@ -102,7 +102,7 @@ public final class StatusCommands {
           if (shown == 0 || e.exitCode() != ExitCode.UNREACHABLE) {
             throw e;
           }
-          session.terminal().err().println("swarmctl: " + e.getMessage());
+          session.terminal().printMessage("swarmctl: " + e.getMessage());
         }
         backoff.pause();
       }

@@ -96,7 +96,7 @@ public final class ZoneCommand extends CommandGroup {
   ExitCode notifySecondaries(@Mixin ZoneArgument zone) throws InterruptedException {
     var request = zone.request();
     var reply = session.cluster().call(admin -> admin.notifyZone(request));
-    SecondarySerialTable.show(session, reply, _ -> "told");
+    SecondarySerialTable.show(session, reply, _ -> session.isForPerson() ? "notified" : "told");
     boolean isDone =
         reply.getSecondariesList().stream().allMatch(each -> each.getProblem().isEmpty());
     return isDone ? ExitCode.DONE : ExitCode.FAILED;

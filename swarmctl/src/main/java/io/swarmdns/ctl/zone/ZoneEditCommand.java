@@ -85,7 +85,7 @@ final class ZoneEditCommand extends SwarmCommand {
     var result = editLoop(session, serial, file, original);
     Files.deleteIfExists(original);
     if (result.keepsText()) {
-      session.terminal().err().println("swarmctl: your edited zone file is kept in " + file);
+      session.terminal().printMessage("swarmctl: your edited zone file is kept in " + file);
     } else {
       Files.deleteIfExists(file);
       Files.deleteIfExists(directory);
@@ -129,7 +129,7 @@ final class ZoneEditCommand extends SwarmCommand {
       try {
         edit.enforceStrict(session);
       } catch (CommandFailure e) {
-        session.terminal().err().println("swarmctl: " + e.getMessage());
+        session.terminal().printMessage("swarmctl: " + e.getMessage());
         return new Result(e.exitCode(), true);
       }
       var runner = new EditRunner(session, edit, text.name()).afterPreview(plan.plan().summary());

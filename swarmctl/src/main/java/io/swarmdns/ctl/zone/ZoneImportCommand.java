@@ -187,7 +187,7 @@ final class ZoneImportCommand extends SwarmCommand {
       if (code == ExitCode.REFUSED) {
         ZoneNameChecks.adviceForOtherZone(file)
             .ifPresent(
-                advice -> session.terminal().err().println("swarmctl: " + Printable.of(advice)));
+                advice -> session.terminal().printMessage("swarmctl: " + Printable.of(advice)));
       }
       return code;
     }

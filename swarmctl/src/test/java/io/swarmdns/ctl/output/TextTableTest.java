@@ -89,6 +89,21 @@ class TextTableTest {
   }
 
   @Test
+  void aMessageIsNeverWrappedInsideACommand() {
+    var command = "swarmctl record set example.test. www TXT 'a; b, c' --comment x";
+    assertEquals(
+        "swarmctl: the record is missing\n  from the zone; add it with:\n  "
+            + command
+            + ";\n  then retry",
+        LineWrapper.wrapMessage(
+            "swarmctl: the record is missing from the zone; add it with: "
+                + command
+                + "; then retry",
+            36));
+    assertEquals("swarmctl:   " + command, LineWrapper.wrapMessage("swarmctl:   " + command, 36));
+  }
+
+  @Test
   void aLateValueOfAnOmittedColumnIsShown() {
     var rows = new ArrayList<>(List.of("ZONE|FLAGS"));
     rows.addAll(Collections.nCopies(TextTable.BUFFERED_ROWS_MAX, "a.|"));
