@@ -9,6 +9,7 @@ import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Grant.Verb;
 import io.swarmdns.proto.GrantInfo;
 import io.swarmdns.proto.ListGrantsRequest;
+import io.swarmdns.proto.ListSecondariesRequest;
 import io.swarmdns.proto.RightDecision;
 import io.swarmdns.proto.RightRequest;
 import io.swarmdns.system.ShellCommand;
@@ -71,7 +72,10 @@ record TransferGrantLookup(
         }
       }
     }
-    warnUnlessMayQuery(chosen.orElseThrow(this::noGrantFailure));
+    if (chosen.isEmpty()) {
+      throw noGrantFailure(requestedKey.isPresent() ? requestedKey : notifyKey());
+    }
+    warnUnlessMayQuery(chosen.get());
     return chosen.map(Requester::key).filter(key -> !key.isEmpty());
   }
 
@@ -127,16 +131,41 @@ record TransferGrantLookup(
     return session.cluster().call(admin -> admin.decideRight(request));
   }
 
-  private CommandFailure noGrantFailure() {
+  /// Returns the TSIG key of a secondary server that receives NOTIFY for the zone.
+  private Optional<String> notifyKey() throws InterruptedException {
+    var request = ListSecondariesRequest.getDefaultInstance();
+    for (var status :
+        session.cluster().call(admin -> admin.listSecondaries(request)).getSecondariesList()) {
+      var server = status.getSetting();
+      // Of the overrides that cover the zone, the one with the longest name applies.
+      var key =
+          server.getKeyOverridesList().stream()
+              .filter(override -> covers(List.of(override.getZone()), origin))
+              .max(Comparator.comparingInt(override -> override.getZone().length()))
+              .map(override -> override.getKey())
+              .orElse(covers(server.getZonesList(), origin) ? server.getKey() : "");
+      if (!key.isEmpty()) {
+        return Optional.of(key);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private CommandFailure noGrantFailure(Optional<String> existingKey) {
     var zone = ZoneOrigins.origin(origin).replaceFirst("(?<=.)\\.$", "");
     var view = ZoneOrigins.view(origin);
-    var key = "transfer." + zone + (view.isEmpty() ? "" : "." + view);
+    var key = existingKey.orElse("transfer." + zone + (view.isEmpty() ? "" : "." + view));
     // a catalog's member zones need the grant too
     var zones = role == PeerRole.CONSUMER ? "--all-zones" : zone;
     var grant =
         ShellCommand.of("swarmctl grant transfer", zones)
             .withOption("--view", view.isEmpty() ? List.of() : List.of(view))
             .with("--key", key);
+    if (existingKey.isPresent()) {
+      return CommandFailure.failed(
+          "no grant allows transfers of %s with TSIG key %s; allow them with: %s"
+              .formatted(origin, key, grant));
+    }
     return new CommandFailure(
         ExitCode.FAILED,
         List.of(

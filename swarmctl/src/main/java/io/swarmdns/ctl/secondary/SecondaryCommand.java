@@ -14,6 +14,7 @@ import io.swarmdns.proto.ListSecondariesRequest;
 import io.swarmdns.proto.RemoveSecondaryRequest;
 import io.swarmdns.proto.SecondarySetting;
 import io.swarmdns.proto.SecondaryStatus;
+import io.swarmdns.system.ShellCommand;
 import java.lang.reflect.AnnotatedElement;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -228,7 +229,11 @@ public final class SecondaryCommand extends CommandGroup {
           "NOTIFY will be sent to "
               + server.text()
               + " when a zone changes; see swarmctl secondary list");
-      session.print("to print the server's configuration: swarmctl zone show ZONE --peer bind");
+      new TransferGrantCheck(session, request).run();
+      var zone = request.getZonesCount() == 0 ? "ZONE" : request.getZones(0);
+      session.print(
+          "to print the server's configuration: "
+              + ShellCommand.of("swarmctl zone show", zone, "--peer", "bind"));
       return ExitCode.DONE;
     }
   }
