@@ -12,6 +12,7 @@ import io.swarmdns.ctl.command.YesOption;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.edit.PlacementOption;
+import io.swarmdns.ctl.edit.TimedChangeReader;
 import io.swarmdns.ctl.edit.ZoneFilePlan;
 import io.swarmdns.ctl.edit.ZoneFileUpload;
 import io.swarmdns.ctl.outcome.CommandFailure;
@@ -25,6 +26,8 @@ import io.swarmdns.proto.ArchivedStream;
 import io.swarmdns.proto.BackupPoint;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.OpenedKey;
+import io.swarmdns.system.Plural;
+import io.swarmdns.system.ShellCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +75,7 @@ final class BackupRestoreCommands {
         converter = InstantConverter.Inclusive.class,
         description = {
           "Use the newest backups created at or before this time.",
-          "Example: 2026-01-31T12:00:00Z"
+          "Examples: 2026-01-31T12:00:00Z, 15:06 (local time)"
         })
     private @Nullable Instant until;
 
@@ -116,6 +119,9 @@ final class BackupRestoreCommands {
       name = "restore",
       description = "Restores one zone from the backups, after a preview and confirmation.",
       footer = {
+        "",
+        "A restore reverts the whole zone, including its timed changes. To revert one change,"
+            + " such as the deletion of a record, and keep the later changes, use swarmctl zone undo.",
         "",
         "The restored zone gets a serial higher than any it had before, and its"
             + " history continues, even if the zone was deleted within the last 30"
@@ -161,7 +167,7 @@ final class BackupRestoreCommands {
         converter = InstantConverter.Inclusive.class,
         description =
             "Restore the state at this time, such as"
-                + " 2026-01-31T12:00:00Z. Default: the latest saved state.")
+                + " 2026-01-31T12:00:00Z, 2h (ago) or 15:06 (the most recent such local time). Default: the latest saved state.")
     private @Nullable Instant until;
 
     @Override
@@ -212,12 +218,30 @@ final class BackupRestoreCommands {
                 + (as == null ? "" : " of " + view.zone(zone))
                 + (until == null ? "" : ", as of " + until));
       }
+      if (until != null) {
+        session.note("restoring the state of " + Columns.text(until));
+      }
       var plan = ZoneFilePlan.request(session, header.build(), text);
       plan.plan().printRefusal(session, text.name());
       if (plan.plan().refused() != null) {
         throw new CommandFailure(ExitCode.REFUSED, "nothing was changed");
       }
-      if (edit.dryRun() || (plan.plan().changesNothing() && steering.changes().isEmpty())) {
+      boolean changesNothing = plan.plan().changesNothing() && steering.changes().isEmpty();
+      // An earlier state can differ in ways that the diff does not show, such as privacy.
+      boolean equalsLatest =
+          until == null
+              && as == null
+              && (plan.plan().changesNothing() || plan.plan().isSerialOnly())
+              && steering.changes().isEmpty();
+      if (equalsLatest) {
+        session.note(
+            "nothing differs: the latest backup already has the zone's current records;"
+                + " to restore an earlier state, add --until, such as --until 2h");
+      } else if (!changesNothing && !plan.plan().summary().getZoneIsNew()) {
+        explainReplacement(session);
+      }
+      // With --yes, the serial is still raised, because scripts parse the outcome of the commit.
+      if (edit.dryRun() || changesNothing || (equalsLatest && !yes.given())) {
         session.printJson(json -> {
           plan.plan().fields(json);
           steering.fields(json);
@@ -229,6 +253,22 @@ final class BackupRestoreCommands {
       }
       steering.commit(session);
       return new EditRunner(session, edit, text.name()).afterConfirmation().run(plan.toImport());
+    }
+
+    private void explainReplacement(CommandSession session) throws InterruptedException {
+      var timed = new TimedChangeReader(session).affecting(restoredName(), _ -> true);
+      if (!timed.isEmpty()) {
+        session.note(
+            "the zone has %s; the restore cancels those that are newer than the backup; see %s"
+                .formatted(
+                    Plural.of(timed.size(), "scheduled or temporary change"),
+                    ShellCommand.of("swarmctl change list", restoredName())));
+      }
+      session.note(
+          "a restore reverts the whole zone; to revert one change and keep the later ones, find its serial with "
+              + ShellCommand.of("swarmctl zone history", restoredName())
+              + ", and run "
+              + ShellCommand.of("swarmctl zone undo", restoredName(), "SERIAL"));
     }
   }
 }

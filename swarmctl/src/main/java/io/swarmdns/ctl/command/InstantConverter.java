@@ -1,20 +1,26 @@
 package io.swarmdns.ctl.command;
 
 import io.swarmdns.backup.archive.PointInTime;
+import io.swarmdns.ctl.typed.PastTime;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/// Parses a [PointInTime].
+/// Parses a [PointInTime] or a [PastTime].
 public final class InstantConverter implements ITypeConverter<Instant> {
   @Override
   public Instant convert(@Nullable String text) {
     try {
-      return PointInTime.parse(String.valueOf(text), Instant.now());
+      return parse(String.valueOf(text));
     } catch (IllegalArgumentException e) {
       throw new TypeConversionException(e.getMessage());
     }
+  }
+
+  private static Instant parse(String text) {
+    var now = Instant.now();
+    return PastTime.parse(text, now).orElseGet(() -> PointInTime.parse(text, now));
   }
 
   /// Parses an inclusive time limit into the last millisecond that the limit includes.
@@ -22,7 +28,13 @@ public final class InstantConverter implements ITypeConverter<Instant> {
     @Override
     public Instant convert(@Nullable String text) {
       try {
-        return Instant.ofEpochMilli(PointInTime.lastMillis(String.valueOf(text), Instant.now()));
+        var typed = String.valueOf(text);
+        var now = Instant.now();
+        return Instant.ofEpochMilli(
+            PastTime.parse(typed, now)
+                .map(time ->
+                    typed.contains(".") ? time.toEpochMilli() : PointInTime.lastMillis(time))
+                .orElseGet(() -> PointInTime.lastMillis(typed, now)));
       } catch (IllegalArgumentException e) {
         throw new TypeConversionException(e.getMessage());
       }

@@ -20,6 +20,12 @@ final class SerialChange {
     return isSerialOnly ? lines : List.of();
   }
 
+  /// Whether the text of a diff has no other lines than those that raise the serial.
+  static boolean isWhole(String diff) {
+    var lines = diff.lines().limit(3).toList();
+    return linesIn(lines).equals(lines);
+  }
+
   static boolean isSoa(String line) {
     return SOA.matcher(line).matches();
   }

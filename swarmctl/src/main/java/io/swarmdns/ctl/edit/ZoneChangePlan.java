@@ -24,10 +24,16 @@ import org.jspecify.annotations.Nullable;
 /// @param summary if the plan has several zones, the serials are those of the first zone
 /// @param refused the reason why the change would be rejected; null if it is acceptable
 /// @param lines the diff lines; collected only for JSON output
-public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, List<String> lines) {
+/// @param isSerialOnly whether the diff is known to change nothing but the serial
+public record ZoneChangePlan(
+    PlanSummary summary, @Nullable Refused refused, List<String> lines, boolean isSerialOnly) {
   /// A safety limit on the number of diff lines collected for JSON output. Nodes normally truncate
   /// a diff well below this limit.
   private static final int LINES_MAX = 1_000_000;
+
+  public ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, List<String> lines) {
+    this(summary, refused, lines, /* isSerialOnly= */ false);
+  }
 
   /// Reads a plan and prints it if the output format is text.
   public static ZoneChangePlan show(CommandSession session, ResponseIterator<PlanPiece> pieces)
@@ -60,6 +66,7 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
       throws InterruptedException {
     var summary = PlanSummary.getDefaultInstance();
     var lines = new ArrayList<String>();
+    boolean isSerialOnly = true;
     PlanPiece next = pieces.next();
     while (next != null) {
       var piece = next;
@@ -71,7 +78,10 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
           // The diff begins at the apex, so its first piece has the SOA record.
           printSummary(session, ofZone, next == null ? "" : next.getLines(), file);
         }
-        case LINES -> add(session, piece.getLines(), lines);
+        case LINES -> {
+          isSerialOnly = isSerialOnly && SerialChange.isWhole(piece.getLines());
+          add(session, piece.getLines(), lines);
+        }
         case REFUSED -> {
           return new ZoneChangePlan(summary, piece.getRefused(), List.of());
         }
@@ -88,7 +98,11 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
       new TimedChangeOutput(summary.getTimedChange()).printTimetable(session);
     }
     new EffectOutput(summary.getEffects()).print(session);
-    return new ZoneChangePlan(summary, null, lines);
+    return new ZoneChangePlan(
+        summary,
+        null,
+        lines,
+        isSerialOnly && summary.getRecordsAdded() == 1 && !summary.getLinesLeftOut());
   }
 
   private static void printSummary(

@@ -55,7 +55,7 @@ public final class AuditCommand extends SwarmCommand {
       paramLabel = "TIME",
       converter = InstantConverter.class,
       description =
-          "Show only changes since this time: an age such as 2h or 7d, or"
+          "Show only changes since this time: an age such as 2h or 7d, a local time such as 15:06, or"
               + " a UTC time such as 2026-01-31 or 2026-01-31T12:00.")
   private @Nullable Instant since;
 

@@ -28,13 +28,7 @@ public final class FutureTime implements ITypeConverter<Instant> {
 
   /// @param localZone returns the local offset from UTC at a time
   static Instant parse(String text, Instant now, Function<Instant, ZoneOffset> localZone) {
-    var iso =
-        text.strip()
-            .toUpperCase(Locale.ROOT)
-            .replaceFirst("^(\\S+)\\s+(?=\\d)", "$1T")
-            .replaceFirst("(?<=^|T)(?=\\d:)", "0")
-            .replaceFirst("\\s*(UTC|GMT|Z)$", "Z")
-            .replaceFirst("\\s*([+-]\\d\\d):?(\\d\\d)$", "$1:$2");
+    var iso = toIso(text);
     try {
       var parsed =
           (iso.contains("T") ? DateTimeFormatter.ISO_DATE_TIME : DateTimeFormatter.ISO_TIME)
@@ -56,6 +50,15 @@ public final class FutureTime implements ITypeConverter<Instant> {
     }
   }
 
+  static String toIso(String text) {
+    return text.strip()
+        .toUpperCase(Locale.ROOT)
+        .replaceFirst("^(\\S+)\\s+(?=\\d)", "$1T")
+        .replaceFirst("(?<=^|T)(?=\\d:)", "0")
+        .replaceFirst("\\s*(UTC|GMT|Z)$", "Z")
+        .replaceFirst("\\s*([+-]\\d\\d):?(\\d\\d)$", "$1:$2");
+  }
+
   private static LocalDateTime next(
       LocalTime time, Instant now, Function<Instant, ZoneOffset> zone) {
     var localNow = LocalDateTime.ofInstant(now, zone.apply(now));
@@ -68,7 +71,7 @@ public final class FutureTime implements ITypeConverter<Instant> {
   }
 
   /// Returns the offsets with which a local time occurs, in chronological order.
-  private static List<ZoneOffset> offsets(LocalDateTime time, Function<Instant, ZoneOffset> zone) {
+  static List<ZoneOffset> offsets(LocalDateTime time, Function<Instant, ZoneOffset> zone) {
     return Stream.of(time.minusDays(1), time, time.plusDays(1))
         .map(near -> zone.apply(near.toInstant(ZoneOffset.UTC)))
         .distinct()

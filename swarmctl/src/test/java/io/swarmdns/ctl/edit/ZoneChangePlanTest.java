@@ -2,6 +2,7 @@ package io.swarmdns.ctl.edit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.PlanSummary;
@@ -44,5 +45,14 @@ class ZoneChangePlanTest {
       assertEquals(2, plan.summary().getRecordsRemoved());
       assertFalse(plan.changesNothing());
     }
+  }
+
+  @Test
+  void aDiffWithAnyOtherLineIsMoreThanASerialChange() {
+    var soa = "a.test. 60 IN SOA ns.a.test. h.a.test. %d 7200 1800 1209600 %d\n";
+    var serial = "-" + soa.formatted(1, 60) + "+" + soa.formatted(2, 60);
+    assertTrue(SerialChange.isWhole(serial));
+    assertFalse(SerialChange.isWhole(serial + "-; www.a.test. A: timed change 531b712f\n"));
+    assertFalse(SerialChange.isWhole("-" + soa.formatted(1, 60) + "+" + soa.formatted(2, 30)));
   }
 }

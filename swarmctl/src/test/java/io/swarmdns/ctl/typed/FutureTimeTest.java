@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,6 +33,23 @@ class FutureTimeTest {
   })
   void aTimeWithoutADateIsTheNextSuchTime(String text, String now, Instant expected) {
     assertEquals(expected, parse(text, now));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "15:06, 2027-03-01T14:06:00Z, 2027-03-01T14:06:00Z",
+    "15:06, 2027-03-01T14:05:00Z, 2027-02-28T14:06:00Z",
+    "9:06Z, 2027-03-01T14:05:00Z, 2027-03-01T09:06:00Z",
+    "2:15, 2027-10-31T00:30:00Z, 2027-10-31T00:15:00Z",
+    "2:15, 2027-10-31T05:00:00Z, 2027-10-31T01:15:00Z",
+    "2:15, 2027-03-29T00:00:00Z, 2027-03-27T01:15:00Z",
+    "2h, 2027-03-29T00:00:00Z,",
+    "2027-03-01 15:06, 2027-03-29T00:00:00Z,"
+  })
+  void aPastTimeIsTheMostRecentSuchTime(String text, Instant now, @Nullable Instant expected) {
+    assertEquals(
+        Optional.ofNullable(expected),
+        PastTime.parse(text, now, ZoneId.of("Europe/Berlin").getRules()::getOffset));
   }
 
   @Test
