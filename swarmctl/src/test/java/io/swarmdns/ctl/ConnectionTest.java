@@ -293,8 +293,11 @@ class ConnectionTest {
     Path made = directory.resolve("bob.pem");
     try (var _ = FakeNode.onSocket(socket, issuing)) {
       var cli = new Cli(directory).socket(socket);
-      var run = cli.run("admin", "create", "bob", "--out", made.toString());
+      var run = cli.run("admin", "create", "bob", "--zone", "a.test", "--out", made.toString());
       assertEquals(0, run.code(), run.err());
+      assertTrue(run.err().contains("can read all other public zones"), run.err());
+      assertTrue(
+          run.err().endsWith("swarmctl status --server HOST:PORT --identity bob.pem\n"), run.err());
       assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(made)));
       assertEquals(1, cli.run("admin", "create", "bob", "--out", made.toString()).code());
     }

@@ -7,6 +7,7 @@ import io.swarmdns.ctl.command.IncludePrivateOption;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.connect.AdminIdentityFile;
+import io.swarmdns.ctl.edit.TimedChangeReader;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Cells;
@@ -17,8 +18,14 @@ import io.swarmdns.proto.CreateAdminReply;
 import io.swarmdns.proto.CreateAdminRequest;
 import io.swarmdns.proto.GetSocketsRequest;
 import io.swarmdns.proto.ListAdminsRequest;
+import io.swarmdns.proto.NodeStatus;
 import io.swarmdns.proto.RevokeAdminRequest;
+import io.swarmdns.proto.Role;
 import io.swarmdns.proto.Sockets;
+import io.swarmdns.proto.StatusRequest;
+import io.swarmdns.proto.TimedChangeInfo;
+import io.swarmdns.proto.TimedChangeList;
+import io.swarmdns.system.Plural;
 import io.swarmdns.system.ShellCommand;
 import io.swarmdns.system.pki.Pkcs10Request;
 import java.io.IOException;
@@ -175,7 +182,7 @@ public final class AdminCommand extends CommandGroup {
         paramLabel = "ZONE",
         description =
             "Restrict an editor's changes to this zone and the zones"
-                + " below it; may be repeated. Default: all zones.")
+                + " below it; may be repeated. The editor can still read all other public zones of the default view. Default: all zones.")
     private List<String> zones = new ArrayList<>();
 
     @Mixin private ViewOption view = new ViewOption();
@@ -227,7 +234,44 @@ public final class AdminCommand extends CommandGroup {
       AdminIdentityFile.write(file(), keys.getPrivate(), validateChain(reply, keys));
       session.printJson(json -> json.field("name", name).field("file", file()));
       session.print("administrator " + name + " created; the identity file is " + file());
+      if (request.getZonesCount() > 0) {
+        session.note(
+            "%s can change only %s and the zones below, but can read all other public zones of the default view"
+                .formatted(name, Cells.abbreviate(request.getZonesList())));
+      }
+      if (!session.isJson()) {
+        session.note(
+            "give the file to %s, who can test it with: %s"
+                .formatted(
+                    name,
+                    ShellCommand.of(
+                        "swarmctl status",
+                        "--server",
+                        server(session),
+                        "--identity",
+                        file().getFileName())));
+      }
       return ExitCode.DONE;
+    }
+
+    /// Returns the control port of a primary node, or a placeholder if none is known.
+    private static String server(CommandSession session) throws InterruptedException {
+      try {
+        var status =
+            session.cluster().call(admin -> admin.getStatus(StatusRequest.getDefaultInstance()));
+        for (var node : status.getNodesList()) {
+          var host = node.getMetadata().getSwarmHost();
+          int port = node.getMetadata().getControlPort();
+          if (node.getRole() == Role.PRIMARY
+              && node.getLiveness() != NodeStatus.Liveness.SILENT
+              && port != 0) {
+            return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+          }
+        }
+      } catch (CommandFailure _) {
+        // The administrator exists by now, so the command must not fail.
+      }
+      return "HOST:PORT";
     }
 
     /// Parses the certificate chain that the node returned. The chain must contain at least two
@@ -253,7 +297,13 @@ public final class AdminCommand extends CommandGroup {
   @Command(
       name = "revoke",
       description = "Revokes an administrator, so that all nodes reject the identity file.",
-      footer = {"", "Example:", "  swarmctl admin revoke alice"})
+      footer = {
+        "",
+        "The administrator's timed changes stop at their next step.",
+        "",
+        "Example:",
+        "  swarmctl admin revoke alice"
+      })
   static final class Revoke extends SwarmCommand {
     @Parameters(
         paramLabel = "NAME",
@@ -270,7 +320,46 @@ public final class AdminCommand extends CommandGroup {
       var request = RevokeAdminRequest.newBuilder().setName(name).setForce(force).build();
       session.cluster().call(admin -> admin.revokeAdmin(request));
       session.done("administrator " + name + " is revoked");
+      warnOfTimedChanges(session);
       return ExitCode.DONE;
+    }
+
+    /// Runs after the revocation, which an unreachable placement group must not delay.
+    private void warnOfTimedChanges(CommandSession session) throws InterruptedException {
+      TimedChangeList list;
+      try {
+        list = new TimedChangeReader(session).list("");
+      } catch (CommandFailure e) {
+        if (e.reason() != CommandFailure.Reason.ABSENT) { // An older node has no timed changes.
+          noteUnchecked(session);
+        }
+        return;
+      }
+      // An administrator whose name was used before appears as NAME#2.
+      var zones =
+          list.getChangesList().stream()
+              .filter(change -> change.getAuthor().replaceFirst("#\\d+$", "").equals(name))
+              .filter(change -> change.getState() != TimedChangeInfo.State.STOPPED)
+              .map(TimedChangeInfo::getOrigin)
+              .toList();
+      if (!zones.isEmpty()) {
+        session.warn(
+            "%s by %s in %s will stop at the next step; to keep a change, cancel it and make it again yourself; see swarmctl change list"
+                .formatted(
+                    Plural.of(zones.size(), "timed change"),
+                    name,
+                    Cells.abbreviate(zones.stream().distinct().toList())));
+      }
+      if (list.getUnreachableGroupsCount() > 0) {
+        noteUnchecked(session);
+      }
+    }
+
+    private void noteUnchecked(CommandSession session) {
+      session.note(
+          "not all timed changes could be read, and those by "
+              + name
+              + " will stop; see swarmctl change list");
     }
   }
 }

@@ -8,7 +8,9 @@ import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.Refused;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +48,28 @@ public record AdminCallFailure(Kind kind, String message) {
 
   /// Nodes of earlier releases send no trailer, and report a missing leader with this text.
   private static final String NO_LEADER_TEXT = "no edits can be made now";
+
+  private static final String IDENTITY_REJECTED = "the node rejected this identity";
+
+  /// Whether the message of a failure reports that a node has rejected the client certificate.
+  public static boolean isIdentityRejection(String message) {
+    return message.contains(IDENTITY_REJECTED);
+  }
+
+  /// Condenses the failures of one call at several nodes. If a node has rejected the identity, that
+  /// failure comes first, and lost connections are omitted: a node that rejects the identity closes
+  /// the connection, often before its TLS alert is read.
+  public static List<AdminCallFailure> condense(List<AdminCallFailure> failures) {
+    var rejection = failures.stream().filter(each -> isIdentityRejection(each.message)).findFirst();
+    if (rejection.isEmpty()) {
+      return failures;
+    }
+    var others =
+        failures.stream()
+            .filter(
+                each -> each.kind != Kind.CONNECTION_LOST && !isIdentityRejection(each.message));
+    return Stream.concat(rejection.stream(), others).toList();
+  }
 
   /// Classifies the failure of a call to an endpoint.
   public static AdminCallFailure of(Endpoint endpoint, StatusException failure) {
@@ -137,7 +161,8 @@ public record AdminCallFailure(Kind kind, String message) {
   private static String tls(SSLException e) {
     String message = String.valueOf(e.getMessage());
     return message.contains("alert")
-        ? ("the node rejected this identity (%s); it may be"
+        ? (IDENTITY_REJECTED
+                + " (%s); it may be"
                 + " revoked, expired or issued by another cluster")
             .formatted(message)
         : "TLS connection failed: " + message;

@@ -128,18 +128,28 @@ public final class ClusterClient implements AutoCloseable {
         node -> ResponseIterator.open(node, rpc.invoke(node.admin()), idleTimeout), true);
   }
 
-  private static CommandFailure unreachable(List<AdminCallFailure> failures) {
+  static CommandFailure unreachable(List<AdminCallFailure> failures) {
     if (failures.stream().allMatch(failure -> failure.kind() == AdminCallFailure.Kind.WRONG_NODE)) {
       return failures.getFirst().toFailure();
     }
-    var lines = new ArrayList<String>();
-    lines.add(
-        failures.size() == 1 ? "cannot reach the cluster:" : "cannot reach any of the nodes:");
-    failures.forEach(failure -> lines.add("  " + failure.message()));
     boolean isPermanent =
         failures.stream().allMatch(failure -> failure.kind() == AdminCallFailure.Kind.UNREACHABLE);
-    return new CommandFailure(ExitCode.UNREACHABLE, lines)
+    return new CommandFailure(ExitCode.UNREACHABLE, lines(failures))
         .withReason(isPermanent ? CommandFailure.Reason.OTHER : CommandFailure.Reason.TRANSIENT);
+  }
+
+  private static List<String> lines(List<AdminCallFailure> failures) {
+    var lines = new ArrayList<String>();
+    var shown = AdminCallFailure.condense(failures);
+    if (AdminCallFailure.isIdentityRejection(shown.getFirst().message())) {
+      lines.add(shown.getFirst().message());
+      shown = shown.subList(1, shown.size());
+    } else {
+      lines.add(
+          failures.size() == 1 ? "cannot reach the cluster:" : "cannot reach any of the nodes:");
+    }
+    shown.forEach(failure -> lines.add("  " + failure.message()));
+    return lines;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.swarmdns.ctl.edit;
 
 import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.connect.AdminCallFailure;
 import io.swarmdns.ctl.connect.DiagnosticList;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
@@ -157,8 +158,8 @@ public final class EditRunner implements EditSubmitter.Listener {
   public ExitCode finishUnsent(EditCall call, CommandFailure ofRead) throws InterruptedException {
     if (ofRead.exitCode() == ExitCode.UNREACHABLE && !options.dryRun()) {
       var lines = ofRead.lines();
-      // If there are several lines, the first one is a heading.
-      var reasons = lines.stream().skip(lines.size() > 1 ? 1 : 0).map(String::strip).toList();
+      boolean hasHeading = lines.size() > 1 && lines.getFirst().endsWith(":");
+      var reasons = lines.stream().skip(hasHeading ? 1 : 0).map(String::strip).toList();
       return finish(new SubmissionResult.NotSent(reasons), call.requestId());
     }
     var refused =
@@ -408,8 +409,14 @@ public final class EditRunner implements EditSubmitter.Listener {
         yield ExitCode.UNREACHABLE;
       }
       case SubmissionResult.NotSent(List<String> why) -> {
+        var rejection = why.stream().filter(AdminCallFailure::isIdentityRejection).findFirst();
         printErrors(
-            List.of("cannot reach the cluster; nothing was changed: " + String.join("; ", why)));
+            List.of(
+                rejection
+                    .map(text -> text + "; nothing was changed")
+                    .orElse(
+                        "cannot reach the cluster; nothing was changed: "
+                            + String.join("; ", why))));
         yield ExitCode.UNREACHABLE;
       }
     };

@@ -51,6 +51,7 @@ final class EditSubmitter {
   private final Backoff backoff;
   private @Nullable Committed committed;
   private boolean isOutcomeUnknown;
+  private final List<AdminCallFailure> failures = new ArrayList<>();
   private boolean anyNodeReachable;
 
   /// The most recent rejection if its cause is temporary, such as a missing leader; otherwise null.
@@ -79,6 +80,7 @@ final class EditSubmitter {
   private SubmissionResult run() throws InterruptedException {
     while (true) {
       problems = new ArrayList<>();
+      failures.clear();
       anyNodeReachable = false;
       wrongNodes = 0;
       for (NodeClient node : cluster.nodes()) {
@@ -87,6 +89,7 @@ final class EditSubmitter {
           return outcome.get();
         }
       }
+      addFailures();
       if (lastTransientRefusal != null
           && !isOutcomeUnknown
           && !backoff.hasTimeFor(Backoff.LEADER_SEARCH)) {
@@ -99,6 +102,17 @@ final class EditSubmitter {
       }
       listener.retrying(String.join("; ", problems));
       backoff.pause();
+    }
+  }
+
+  /// Adds the failed calls of this round to its problems.
+  private void addFailures() {
+    var condensed = AdminCallFailure.condense(failures);
+    problems.addAll(0, condensed.stream().map(AdminCallFailure::message).toList());
+    for (var failure : condensed) {
+      anyNodeReachable |=
+          failure.kind() != AdminCallFailure.Kind.UNREACHABLE
+              && failure.kind() != AdminCallFailure.Kind.WRONG_NODE;
     }
   }
 
@@ -135,10 +149,8 @@ final class EditSubmitter {
         if (wrongNodes == cluster.nodes().size() && !isOutcomeUnknown) {
           throw failure.toFailure();
         }
-      } else {
-        anyNodeReachable |= failure.kind() != AdminCallFailure.Kind.UNREACHABLE;
       }
-      problems.add(failure.message());
+      failures.add(failure);
     } catch (TimeoutException e) {
       isOutcomeUnknown = true;
       anyNodeReachable = true;
