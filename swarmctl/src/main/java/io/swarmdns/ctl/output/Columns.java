@@ -33,13 +33,15 @@ public final class Columns<T> {
       String title, String key, Function<T, @Nullable Object> value, Visibility visibility) {}
 
   private final List<Column<T>> columns;
+  private final Set<String> optionalTitles;
 
-  private Columns(List<Column<T>> columns) {
+  private Columns(List<Column<T>> columns, Set<String> optionalTitles) {
+    this.optionalTitles = optionalTitles;
     this.columns = columns;
   }
 
   public static <T> Columns<T> none() {
-    return new Columns<>(List.of());
+    return new Columns<>(List.of(), Set.of());
   }
 
   /// Returns a copy with an additional column that appears in every view.
@@ -79,10 +81,15 @@ public final class Columns<T> {
     return plus(new Column<>("", key, value, Visibility.IN_JSON));
   }
 
+  /// Returns a copy whose table omits these columns on a terminal that is too narrow.
+  public Columns<T> withOptional(String... titles) {
+    return new Columns<>(columns, Set.of(titles));
+  }
+
   private Columns<T> plus(Column<T> column) {
     var more = new ArrayList<>(columns);
     more.add(column);
-    return new Columns<>(List.copyOf(more));
+    return new Columns<>(List.copyOf(more), optionalTitles);
   }
 
   /// Prints a table of these rows; prints nothing if there are none.
@@ -107,7 +114,7 @@ public final class Columns<T> {
 
   /// Returns an empty table with these columns.
   TextTable table(Terminal terminal) {
-    return new TextTable(terminal, inTable().map(Column::title).toList());
+    return new TextTable(terminal, inTable().map(Column::title).toList(), optionalTitles);
   }
 
   /// Returns the table cells of an item.

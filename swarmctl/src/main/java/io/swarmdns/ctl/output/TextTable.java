@@ -4,6 +4,7 @@ import java.net.IDN;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -12,18 +13,20 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A pipe gets every column, and one line for each row. A terminal gets no empty columns, and the
 /// others are [fitted][TableLayout#fit] to its width. A value without a column follows its row on a
-/// labelled line.
+/// labelled line, unless the column is optional.
 final class TextTable {
   static final int BUFFERED_ROWS_MAX = 1000;
 
   private final Terminal terminal;
   private final List<String> titles;
+  private final Set<String> optionalTitles;
   private final boolean[] numbers;
   private final List<List<@Nullable Object>> buffered = new ArrayList<>();
   private @Nullable TableLayout layout;
   private long rows;
 
-  TextTable(Terminal terminal, List<String> titles) {
+  TextTable(Terminal terminal, List<String> titles, Set<String> optionalTitles) {
+    this.optionalTitles = optionalTitles;
     this.terminal = terminal;
     this.titles = titles;
     this.numbers = new boolean[titles.size()];
@@ -73,18 +76,29 @@ final class TextTable {
   private TableLayout.Column measure(int index) {
     int width = titles.get(index).length();
     int longestWord = width;
+    int values = 0;
     // A long word in the last column displaces no other cell.
     boolean wordsMustFit = terminal.isTerminal() && index < titles.size() - 1;
     for (var cells : buffered) {
       String text = text(cells.get(index));
       width = Math.max(width, text.length());
+      values += text.isEmpty() ? 0 : 1;
       if (wordsMustFit) {
         for (var word : text.split(" ", -1)) {
           longestWord = Math.max(longestWord, word.length());
         }
       }
     }
-    return new TableLayout.Column(index, width, longestWord);
+    return new TableLayout.Column(index, width, longestWord, priority(index, values));
+  }
+
+  private TableLayout.Priority priority(int index, int values) {
+    if (optionalTitles.contains(titles.get(index))) {
+      return TableLayout.Priority.OPTIONAL;
+    }
+    return 2 * values <= buffered.size()
+        ? TableLayout.Priority.SPARSE
+        : TableLayout.Priority.NORMAL;
   }
 
   private boolean hasValues(TableLayout.Column column) {
@@ -94,7 +108,8 @@ final class TextTable {
   private void write(TableLayout chosen, List<@Nullable Object> cells) {
     writeSideBySide(chosen.columns(), cells);
     for (int i = 0; i < cells.size(); i++) {
-      String text = chosen.has(i) ? "" : text(cells.get(i));
+      String text =
+          chosen.has(i) || optionalTitles.contains(titles.get(i)) ? "" : text(cells.get(i));
       if (!text.isEmpty()) {
         String label = "  " + titles.get(i) + ": ";
         LineWrapper.print(terminal, label, label.length(), text);

@@ -35,21 +35,6 @@ import picocli.CommandLine.Option;
 public final class AuditCommand extends SwarmCommand {
   private final ChangeSummaries summaries = new ChangeSummaries();
 
-  private final Columns<AuditEntry> columns =
-      Columns.<AuditEntry>none()
-          .with("TIME", "time", entry -> Cells.time(entry.getTimeMillis()))
-          .with("AUTHOR", "author", AuditEntry::getAuthor)
-          .with("NODE", "node", entry -> Cells.orNull(entry.getNode()))
-          .with("CHANGE", "what", this::what)
-          .with("COMMENT", "comment", entry -> Cells.orNull(entry.getComment()))
-          .withDetail(
-              "ZONES",
-              "zones",
-              entry -> entry.getZonesList().stream().map(AuditedZone::getOrigin).toList())
-          .withDetail("GROUP", "group", AuditEntry::getGroup)
-          .withDetail("INDEX", "index", AuditEntry::getIndex)
-          .withDetail("REQUEST ID", "request_id", entry -> Cells.hex(entry.getRequestId()));
-
   @Option(
       names = "--since",
       paramLabel = "TIME",
@@ -109,7 +94,7 @@ public final class AuditCommand extends SwarmCommand {
               }
               return page;
             });
-    session.list(columns, "changes", "no matching changes", reply.getEntriesList());
+    session.list(columns(session), "changes", "no matching changes", reply.getEntriesList());
     if (reply.getMore()) {
       session.print("older entries are omitted; use --limit or --until to see them");
     }
@@ -123,21 +108,42 @@ public final class AuditCommand extends SwarmCommand {
     return ExitCode.DONE;
   }
 
+  private Columns<AuditEntry> columns(CommandSession session) {
+    return Columns.<AuditEntry>none()
+        .with("TIME", "time", entry -> Cells.time(entry.getTimeMillis()))
+        .with("AUTHOR", "author", AuditEntry::getAuthor)
+        .with("NODE", "node", entry -> Cells.orNull(entry.getNode()))
+        .with("CHANGE", "what", entry -> what(session, entry))
+        .with("COMMENT", "comment", entry -> Cells.orNull(entry.getComment()))
+        .withDetail(
+            "ZONES",
+            "zones",
+            entry -> entry.getZonesList().stream().map(AuditedZone::getOrigin).toList())
+        .withDetail("GROUP", "group", AuditEntry::getGroup)
+        .withDetail("INDEX", "index", AuditEntry::getIndex)
+        .withDetail("REQUEST ID", "request_id", entry -> Cells.hex(entry.getRequestId()));
+  }
+
   private static long millis(@Nullable Instant time) {
     return time == null ? 0 : Math.max(0, time.toEpochMilli());
   }
 
-  private List<String> what(AuditEntry entry) {
+  private List<String> what(CommandSession session, AuditEntry entry) {
     return Stream.concat(
-            entry.getZonesList().stream().map(zone -> text(entry, zone)),
+            entry.getZonesList().stream().map(zone -> text(session, entry, zone)),
             entry.getSettingsList().stream())
         .toList();
   }
 
-  private String text(AuditEntry entry, AuditedZone zone) {
+  private String text(CommandSession session, AuditEntry entry, AuditedZone zone) {
+    // A person needs the serial for swarmctl zone undo.
+    var subject =
+        session.isForPerson()
+            ? zone.getOrigin() + " serial " + Integer.toUnsignedString(zone.getSerial())
+            : "changed " + zone.getOrigin();
     return summaries
         .of(entry, zone)
-        .map(summary -> "changed " + zone.getOrigin() + ": " + summary)
+        .map(summary -> subject + ": " + summary)
         .orElseGet(() -> text(zone));
   }
 

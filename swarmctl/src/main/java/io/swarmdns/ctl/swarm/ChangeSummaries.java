@@ -25,7 +25,7 @@ import java.util.stream.Gatherers;
 /// Describes the records that the edits in the audit log have changed. The audit log has no
 /// records, so they are read from each zone's history, which the node restricts to the entries that
 /// the caller may read.
-final class ChangeSummaries {
+public final class ChangeSummaries {
   /// The audit log must stay available while a placement group is unreachable.
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
@@ -112,14 +112,20 @@ final class ChangeSummaries {
     if (change.isEmpty()) {
       return;
     }
-    int count = change.get().getRrsetsAuthored();
+    summaries.put(edit, summary(admin, origin, change.get()));
+  }
+
+  /// Describes the records that a change in a zone's history has changed, or counts its RRsets. The
+  /// change must be the newest one with its serial.
+  public static String summary(AdminBlockingV2Stub admin, String origin, HistoryEntry change)
+      throws StatusException, InterruptedException {
+    int count = change.getRrsetsAuthored();
     var rrsets =
         count > RRSETS_MAX
             ? List.<String>of()
-            : DiffSummary.of(diff(admin, edit.zone()), ZoneId.parse(origin).origin());
+            : DiffSummary.of(diff(admin, origin, change), ZoneId.parse(origin).origin());
     // The counts differ if a comment or the SOA record has changed.
-    summaries.put(
-        edit, rrsets.size() == count ? String.join(", ", rrsets) : Plural.of(count, "RRset"));
+    return rrsets.size() == count ? String.join(", ", rrsets) : Plural.of(count, "RRset");
   }
 
   private List<HistoryEntry> history(AdminBlockingV2Stub admin, String origin)
@@ -134,13 +140,13 @@ final class ChangeSummaries {
   }
 
   /// Returns no lines if the diff is incomplete.
-  private static List<String> diff(AdminBlockingV2Stub admin, AuditedZone zone)
+  private static List<String> diff(AdminBlockingV2Stub admin, String origin, HistoryEntry change)
       throws StatusException, InterruptedException {
     var request =
         DiffRequest.newBuilder()
-            .setOrigin(zone.getOrigin())
-            .setFromSerial(zone.getSerialBefore())
-            .setToSerial(zone.getSerial())
+            .setOrigin(origin)
+            .setFromSerial(change.getSerialBefore())
+            .setToSerial(change.getSerial())
             .setWithoutWarnings(true);
     var lines = new ArrayList<String>();
     boolean isComplete = true;

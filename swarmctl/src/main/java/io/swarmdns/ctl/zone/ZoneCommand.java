@@ -418,6 +418,7 @@ public final class ZoneCommand extends CommandGroup {
             .with("GROUP", "group", zone -> Integer.toUnsignedLong(zone.getGroup()))
             .with("CHANGED", "changed", zone -> Cells.time(zone.getChangedMillis()))
             .with("CHANGED BY", "changed_by", zone -> Cells.orNull(zone.getChangedBy()))
+            .withOptional("GROUP", "CHANGED BY")
             .with("FILE ON NODE", "follows_node", zone -> Cells.orNull(zone.getFollowsNode()))
             .withTableOnly("PRIMARY", ZoneColumns::primary)
             .withDetail("PRIMARY", "primaries", zone -> Cells.orNull(primaries(zone)))

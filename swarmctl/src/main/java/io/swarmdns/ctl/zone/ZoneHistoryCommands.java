@@ -60,7 +60,8 @@ final class ZoneHistoryCommands {
       footer = {
         "",
         "With OWNER and TYPE, only changes to those records are listed."
-            + " The history of a deleted zone is also available.",
+            + " The history of a deleted zone is also available."
+            + " On a terminal, ACTION shows the records of small changes.",
         "",
         "Examples:",
         "  swarmctl zone history example.org",
@@ -82,7 +83,8 @@ final class ZoneHistoryCommands {
 
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException {
-      var listing = session.listing(HistoryColumns.COLUMNS, "history", "no history");
+      var summaries = new HistorySummaries();
+      var listing = session.listing(HistoryColumns.of(summaries), "history", "no history");
       int left = Math.max(1, limit);
       int before = 0;
       boolean more = true;
@@ -100,6 +102,9 @@ final class ZoneHistoryCommands {
         }
         for (HistoryEntry entry : page.getEntriesList()) {
           if (left-- > 0) {
+            if (session.isForPerson()) {
+              summaries.read(session, filter.zone(), entry);
+            }
             listing.add(entry);
           }
         }
@@ -109,6 +114,7 @@ final class ZoneHistoryCommands {
         }
       }
       listing.end();
+      session.warn(summaries.warning());
       return ExitCode.DONE;
     }
 
@@ -323,21 +329,22 @@ final class ZoneHistoryCommands {
 
   /// The columns that display a zone's history.
   private static final class HistoryColumns {
-    static final Columns<HistoryEntry> COLUMNS =
-        Columns.<HistoryEntry>none()
-            .with("SERIAL", "serial", entry -> Integer.toUnsignedLong(entry.getSerial()))
-            .with(
-                "PREVIOUS",
-                "serial_before",
-                entry ->
-                    entry.getCreated() ? null : Integer.toUnsignedLong(entry.getSerialBefore()))
-            .with("TIME", "time", entry -> Cells.time(entry.getTimeMillis()))
-            .with("AUTHOR", "author", HistoryEntry::getAuthor)
-            .withText("RRSETS", HistoryColumns::rrsets)
-            .withJson("rrsets_changed", HistoryEntry::getRrsetsChanged)
-            .with("ACTION", "what", HistoryColumns::action)
-            .with("COMMENT", "comment", entry -> Cells.orNull(entry.getComment()))
-            .withDetail("REQUEST ID", "request_id", entry -> Cells.hex(entry.getRequestId()));
+    static Columns<HistoryEntry> of(HistorySummaries summaries) {
+      return Columns.<HistoryEntry>none()
+          .with("SERIAL", "serial", entry -> Integer.toUnsignedLong(entry.getSerial()))
+          .with(
+              "PREVIOUS",
+              "serial_before",
+              entry -> entry.getCreated() ? null : Integer.toUnsignedLong(entry.getSerialBefore()))
+          .with("TIME", "time", entry -> Cells.time(entry.getTimeMillis()))
+          .with("AUTHOR", "author", HistoryEntry::getAuthor)
+          .withText("RRSETS", HistoryColumns::rrsets)
+          .withJson("rrsets_changed", HistoryEntry::getRrsetsChanged)
+          .with("ACTION", "what", entry -> summaries.of(entry).orElseGet(() -> action(entry)))
+          .with("COMMENT", "comment", entry -> Cells.orNull(entry.getComment()))
+          .withDetail("REQUEST ID", "request_id", entry -> Cells.hex(entry.getRequestId()))
+          .withOptional("PREVIOUS", "RRSETS");
+    }
 
     private HistoryColumns() {}
 

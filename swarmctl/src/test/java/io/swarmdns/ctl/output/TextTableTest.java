@@ -10,6 +10,7 @@ import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +25,9 @@ class TextTableTest {
     var in = new BufferedReader(Reader.nullReader());
     var table =
         new TextTable(
-            new Terminal(out, out, in, columns, false, false), List.of(rows[0].split("\\|", -1)));
+            new Terminal(out, out, in, columns, false, false),
+            List.of(rows[0].split("\\|", -1)),
+            Set.of("GROUP"));
     for (var row : List.of(rows).subList(1, rows.length)) {
       table.row(new ArrayList<@Nullable Object>(List.of(row.split("\\|", -1))));
     }
@@ -72,6 +75,14 @@ class TextTableTest {
         b.
         """,
         table(40, "ZONE|PROBLEM", "a-rather-long-name.example.|" + PROSE, "b.|"));
+  }
+
+  @Test
+  void anOptionalColumnIsOmittedOnlyFromANarrowTerminal() {
+    String[] rows = {"ZONE|GROUP|PROBLEM", "a.|0|" + PROSE};
+    assertEquals("ZONE  PROBLEM\na.    " + PROSE + "\n", table(60, rows));
+    assertTrue(table(80, rows).contains("GROUP"));
+    assertTrue(table(PIPE, rows).contains("GROUP"));
   }
 
   @Test
