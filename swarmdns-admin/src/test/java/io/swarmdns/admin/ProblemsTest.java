@@ -32,6 +32,7 @@ import io.swarmdns.proto.VaultInfo;
 import io.swarmdns.raft.log.LogHealth;
 import io.swarmdns.raft.log.LogMember;
 import io.swarmdns.raft.log.WriteDelay;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -257,6 +258,30 @@ class ProblemsTest {
         Settings.SINGLETON,
         setting -> setting.getBackupDrillBuilder().addDiffering(1));
     assertRaised("drill-failed", problems());
+  }
+
+  @Test
+  void theDoctorReportsARootKeyOnce() throws Exception {
+    for (var name : List.of("n1", "n2")) {
+      gossip(
+          name,
+          metadata ->
+              metadata.addTroubles(
+                  NodeTrouble.newBuilder()
+                      .setCode("root key")
+                      .setText("the root key is on " + name)));
+    }
+    Files.createFile(node.context.nodeInfo().dataDirectory().resolve("swarm-root.key"));
+    var findings = new ArrayList<String>();
+    for (var check : node.admin().doctor(DoctorRequest.getDefaultInstance()).getChecksList()) {
+      check.getFindingsList().stream()
+          .filter(finding -> finding.getText().contains("root key"))
+          .forEach(finding -> findings.add(check.getCode() + ": " + finding.getText()));
+    }
+    assertEquals(2, findings.size(), findings::toString);
+    assertTrue(
+        findings.get(0).startsWith("root-key: a root key is still on n1"), findings::toString);
+    assertTrue(findings.get(1).startsWith("root-key: at n2:"), findings::toString);
   }
 
   private List<String> backupFindings() {

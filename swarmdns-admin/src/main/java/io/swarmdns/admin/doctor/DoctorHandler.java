@@ -39,6 +39,7 @@ import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -59,9 +60,11 @@ public record DoctorHandler(AdminContext context, BindableService service) {
       var admin = channel.stub();
       var status = admin.getStatus(StatusRequest.getDefaultInstance());
       var zones = admin.listZones(ListZonesRequest.newBuilder().setPageSize(ZONES_MAX).build());
-      status
-          .getProblemsList()
-          .forEach(problem -> addProblem(ProblemMessages.fromClusterProblem(problem), list));
+      var problems =
+          status.getProblemsList().stream().map(ProblemMessages::fromClusterProblem).toList();
+      problems.stream()
+          .filter(problem -> !problem.is(ProblemKind.ROOT_KEY))
+          .forEach(problem -> addProblem(problem, list));
       checkBackups(admin.getBackups(BackupsRequest.getDefaultInstance()), list);
       var secondaries = admin.listSecondaries(ListSecondariesRequest.getDefaultInstance());
       var nameServers =
@@ -80,6 +83,7 @@ public record DoctorHandler(AdminContext context, BindableService service) {
               Item.ROOT_KEY,
               Item.CERTIFICATE);
       nodes.forEach(node -> checkRootKey(node, list));
+      addOtherRootKeys(problems, nodes, list);
       new CertificateCheck(context.clusterSettings(), nameServers).run(nodes, list);
       checkSecondaries(admin, secondaries, zones.getZonesList(), list);
       checkGrants(admin.listGrants(ListGrantsRequest.getDefaultInstance()), list);
@@ -96,6 +100,7 @@ public record DoctorHandler(AdminContext context, BindableService service) {
     var item =
         switch (kind) {
           case TLS_CERTIFICATE -> Item.CERTIFICATE;
+          case ROOT_KEY -> Item.ROOT_KEY;
           case VAULT, VAULT_UNUSABLE, VAULT_INCOMPLETE, BACKUP_LOST, LOCK_UNVERIFIED -> Item.BACKUP;
           case null, default -> Item.STATUS;
         };
@@ -131,7 +136,7 @@ public record DoctorHandler(AdminContext context, BindableService service) {
       list.add(
           Item.BACKUP,
           State.FAILED,
-          "no external vault has the newest backup; configure one on each node, and run swarmctl backup now",
+          "no external vault has the newest backup; configure the same storage on all primary nodes, such as a shared directory or an S3 bucket, and run swarmctl backup now",
           ShellCommand.of("swarmdnsd set-config backup.vaults=/mnt/backups/dns"));
     }
     var drill = backups.getDrill();
@@ -174,6 +179,21 @@ public record DoctorHandler(AdminContext context, BindableService service) {
                 + node.getNode()
                 + "; that key gives full control of its cluster",
             ShellCommand.of("mv -i", file, "/media/stick/swarm-root-" + node.getNode() + ".key"));
+      }
+    }
+  }
+
+  /// A node also reports a root key in its bootstrap directory, which its examination may omit.
+  private static void addOtherRootKeys(
+      List<Problem> problems, List<NodeExamination> nodes, Checklist list) {
+    var reported =
+        nodes.stream()
+            .filter(node -> node.getRootKeyFilesCount() > 0)
+            .map(NodeExamination::getNode)
+            .toList();
+    for (var problem : problems) {
+      if (problem.is(ProblemKind.ROOT_KEY) && Collections.disjoint(reported, problem.nodes())) {
+        addProblem(problem, list);
       }
     }
   }
