@@ -142,6 +142,11 @@ record MailPolicyChecks(DomainName owner, Findings findings) {
             .filter(part -> !part.isEmpty())
             .toList()) {
       var tag = part.split("\\s*=\\s*", 2);
+      if (tag.length == 2 && lacksMailto(tag[0], tag[1])) {
+        return Optional.of(
+            "has the invalid tag '%.80s': mailto: is missing before an address, as in %s=mailto:dmarc@example.org"
+                .formatted(part, tag[0]));
+      }
       if (tag.length < 2
           || !tag[0].matches("\\w+")
           || !tags.add(tag[0])
@@ -150,6 +155,11 @@ record MailPolicyChecks(DomainName owner, Findings findings) {
       }
     }
     return Optional.empty();
+  }
+
+  private static boolean lacksMailto(String tag, String value) {
+    return URI.equals(DMARC_VALUES.get(tag))
+        && Stream.of(value.split(",", -1)).anyMatch(uri -> uri.contains("@") && !uri.contains(":"));
   }
 
   private static boolean isValue(String tag, String value) {

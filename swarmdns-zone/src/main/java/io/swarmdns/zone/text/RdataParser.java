@@ -41,12 +41,31 @@ final class RdataParser {
     if (in.more() && in.tokens().isWord(in.position(), "\\#")) {
       GenericRdata.put(type, in, out);
     } else {
-      parseFields(type, in);
+      try {
+        parseFields(type, in);
+      } catch (SyntaxException e) {
+        throw withExample(type, e);
+      }
     }
     in.end();
     if (out.overflows()) {
       throw in.tooLong();
     }
+  }
+
+  /// Adds an example for the common types that have several fields, unless there is other advice.
+  private static SyntaxException withExample(int type, SyntaxException error) {
+    var example =
+        switch (RecordTypes.name(type)) {
+          case "MX" -> "MX 10 mail.example.org.";
+          case "SRV" -> "SRV 10 5 5060 sip.example.org.";
+          case "CAA" -> "CAA 0 issue \"letsencrypt.org\"";
+          case "HTTPS" -> "HTTPS 1 . alpn=h2";
+          default -> "";
+        };
+    return example.isEmpty() || !error.advice().isEmpty()
+        ? error
+        : new SyntaxException(error.token(), error.message(), "example: " + example);
   }
 
   /// Parses the RDATA, with hard-coded paths for the types that are common in large zones. Looking

@@ -38,7 +38,8 @@ class MailPolicyChecksTest {
           _dmarc.a.test. | v=DMARC1; p=reject; t=yes | invalid
           _dmarc.a.test. | v=dmarc1; p=none | does not start
           _dmarc.a.test. | v=DMARC1; p=none rua=mailto:a@a.test | invalid
-          _dmarc.a.test. | v=DMARC1; p=none; rua=a@a.test | invalid
+          _dmarc.a.test. | v=DMARC1; p=none; rua=a@a.test | mailto: is missing
+          _dmarc.a.test. | v=DMARC1; p=none; ruf=mailto:a@a.test,b@a.test | as in ruf=mailto:
           _dmarc.a.test. | p=none; v=DMARC1 | no record starts
           """)
   void onlyMalformedPoliciesAreReported(String owner, String text, @Nullable String problem) {

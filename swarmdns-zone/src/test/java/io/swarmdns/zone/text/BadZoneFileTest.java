@@ -29,8 +29,8 @@ class BadZoneFileTest {
           a 60 AAAA 12345::        | expected IPv6 address, found '12345::'
           a 60 AAAA 1::2:          | expected IPv6 address, found '1::2:'
           a 60 AAAA :1::2          | expected IPv6 address, found ':1::2'
-          a 60 MX ten mx           | expected preference, found 'ten'
-          a 60 MX 65536 mx         | preference must not exceed 65535, found '65536'
+          a 60 MX ten mx           | expected preference, found 'ten' (example: MX 10 mail.example.org.)
+          a 60 MX 65536 mx         | preference must not exceed 65535, found '65536' (example: MX 10 mail.example.org.)
           a 60 NS a..b             | name 'a..b' has an empty label
           a 60 NS .b               | name '.b' has an empty label
           a 60 NS \\300            | \
@@ -40,7 +40,7 @@ class BadZoneFileTest {
           a 60 TXT \\1x            | \
               invalid escape sequence in '\\1x' (a backslash must be followed by a non-digit \
           character or by three digits from 000 to 255)
-          a 60 CAA 0 is-sue x      | expected tag consisting of letters and digits, found 'is-sue'
+          a 60 CAA 0 is-sue x      | expected tag consisting of letters and digits, found 'is-sue' (example: CAA 0 issue "letsencrypt.org")
           a 60 DS 1 8 2 abc        | digest has an odd number of hexadecimal digits: 'abc'
           a 60 DS 1 8 2 abcd       | a digest of type 2 must be 32 bytes long
           a 60 DNSKEY 256 3 8 AB=C | expected public key in base64, found 'AB=C'
