@@ -39,13 +39,10 @@ record EffectOutput(ChangeEffects effects) {
     }
     if (effects.getAnswersCount() > 0) {
       lines.add(
-          "effect: caches will have dropped the %s answers %s after the change"
-              .formatted(
-                  altered.isEmpty() ? "negative" : "old",
-                  Duration.ofSeconds(effects.getCachedSeconds())
-                      .toString()
-                      .substring("PT".length())
-                      .toLowerCase(Locale.ROOT)));
+          "effect: caches will have dropped "
+              + (altered.isEmpty()
+                  ? negativeAnswers()
+                  : "the old answers " + after(effects.getCachedSeconds())));
     }
     effects.getNotesList().forEach(note -> lines.add("note: " + note));
     effects
@@ -57,6 +54,20 @@ record EffectOutput(ChangeEffects effects) {
     session.terminal().out().flush();
     lines.stream().map(Printable::of).forEach(session.terminal()::printMessage);
     session.terminal().err().flush();
+  }
+
+  /// Caches can hold a recently deleted RRset for longer than the negative answers that followed.
+  private String negativeAnswers() {
+    int all = effects.getCachedSeconds();
+    int negative = effects.hasNegativeSeconds() ? Math.min(all, effects.getNegativeSeconds()) : all;
+    return "the negative answers "
+        + after(negative)
+        + (negative < all ? ", and earlier versions of the records " + after(all) : "");
+  }
+
+  private static String after(int seconds) {
+    var iso = Duration.ofSeconds(seconds).toString();
+    return iso.substring("PT".length()).toLowerCase(Locale.ROOT) + " after the change";
   }
 
   void fields(JsonOutput json) {

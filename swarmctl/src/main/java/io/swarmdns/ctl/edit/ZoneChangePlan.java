@@ -135,6 +135,10 @@ public record ZoneChangePlan(
           .mergeFrom(added)
           .setLostAnswers(earlier.getLostAnswers() + added.getLostAnswers())
           .setCachedSeconds(Math.max(earlier.getCachedSeconds(), added.getCachedSeconds()));
+      if (added.hasNegativeSeconds()) {
+        all.getEffectsBuilder()
+            .setNegativeSeconds(Math.max(earlier.getNegativeSeconds(), added.getNegativeSeconds()));
+      }
     }
     return all.build();
   }

@@ -40,9 +40,11 @@ import io.swarmdns.proto.RRsetKey;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.Wait;
+import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.Soa;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.RecordTypes;
 import java.util.Comparator;
@@ -257,12 +259,20 @@ public final class EffectPreview {
     }
     var listed = effects.getAnswersList().stream().sorted(ORDER).limit(LISTED_MAX).toList();
     effects.clearAnswers().addAllAnswers(listed);
+    int earlierNegative = all.isEmpty() ? 0 : earlierNegativeTtl(state, zone, check.nowMillis());
+    ToIntFunction<AnswerEffect> negative =
+        effect ->
+            effect.getOutcome() == AnswerEffect.Outcome.ADDED
+                ? Math.max(effect.getCachedSeconds(), earlierNegative)
+                : 0;
+    effects.setNegativeSeconds(all.stream().mapToInt(negative).max().orElse(0));
     var earlier =
         all.isEmpty() ? Map.<RRsetKey, Integer>of() : earlierTtls(state, zone, check.nowMillis());
     ToIntFunction<AnswerEffect> cached =
         effect ->
             Math.max(
-                effect.getCachedSeconds(), earlier.getOrDefault(ChangeImpact.usageKey(effect), 0));
+                Math.max(effect.getCachedSeconds(), negative.applyAsInt(effect)),
+                earlier.getOrDefault(ChangeImpact.usageKey(effect), 0));
     effects
         .getAnswersBuilderList()
         .forEach(effect ->
@@ -320,6 +330,24 @@ public final class EffectPreview {
       }
     }
     return left;
+  }
+
+  /// Returns how long caches may still hold negative answers with the TTL of an earlier SOA record.
+  private static int earlierNegativeTtl(GroupContents state, ZoneId zone, long nowMillis) {
+    long left = 0;
+    for (var record : state.history(zone).orElse(List.of())) {
+      long ageSeconds = Math.max(0, nowMillis - record.getTimeMillis()) / 1_000;
+      for (var change : record.getChanges().getChangesList()) {
+        var before =
+            change.getType() == RrType.SOA
+                ? ZoneMessages.changes(List.of(change)).getFirst().before()
+                : null;
+        if (before != null) {
+          left = Math.max(left, Soa.negativeTtlSeconds(before) - ageSeconds);
+        }
+      }
+    }
+    return (int) left;
   }
 
   private void addReferences(ZoneId zone, List<AnswerEffect> all, ChangeEffects.Builder effects) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.admin.TestNode;
 import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.proto.ChangeEffects;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EditRequest;
@@ -49,6 +50,38 @@ class PreviewsTest {
   void stop() {
     leader.close();
     follower.close();
+  }
+
+  @Test
+  void aDeletedRecordsTtlIsNotTheTimeOfNegativeAnswers() throws Exception {
+    importText(ZONE + "www 3600 A 192.0.2.2\n");
+    importText(ZONE);
+    var effects = effectsOfAddingWww();
+    assertEquals(300, effects.getNegativeSeconds());
+    assertTrue(effects.getCachedSeconds() > 300, effects::toString);
+  }
+
+  @Test
+  void aRecentlyLoweredNegativeTtlStillCounts() throws Exception {
+    importText(ZONE.replace("@ 300 SOA", "@ 7200 SOA").replace("1209600 300", "1209600 3600"));
+    importText(ZONE);
+    var effects = effectsOfAddingWww();
+    assertTrue(
+        effects.getNegativeSeconds() > 300 && effects.getNegativeSeconds() <= 3600,
+        effects::toString);
+    assertEquals(effects.getNegativeSeconds(), effects.getCachedSeconds());
+  }
+
+  private ChangeEffects effectsOfAddingWww() throws Exception {
+    var request =
+        parse(
+            EditRequest.class,
+            "changeset {zones {origin: 'example.' operations {operations {set {owner: 'www' type: 'A' records: '192.0.2.2'}}}}}")
+            .toBuilder();
+    request.getChangesetBuilder().setRequestId(leader.requestId());
+    var pieces = new ArrayList<PlanPiece>();
+    leader.admin().planEdit(request.build()).forEachRemaining(pieces::add);
+    return pieces.getFirst().getSummary().getEffects();
   }
 
   private PreviewComparison importText(String text) throws Exception {

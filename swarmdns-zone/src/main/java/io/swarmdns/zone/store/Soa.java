@@ -1,5 +1,6 @@
 package io.swarmdns.zone.store;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.name.RrType;
 import java.util.List;
@@ -58,6 +59,14 @@ public final class Soa {
   /// @param end the offset in `bytes` just after the SOA RDATA
   public static void putSerial(byte[] bytes, int end, int serial) {
     NetworkOrder.putInt(bytes, end - NUMBERS_BYTES, serial);
+  }
+
+  /// Returns the TTL of negative answers (RFC 2308 §5).
+  @Internal
+  public static int negativeTtlSeconds(RRsetData soa) {
+    byte[] data = soa.records().getFirst();
+    long minimum = NetworkOrder.getInt(data, data.length - Integer.BYTES) & 0xffffffffL;
+    return (int) Math.min(soa.ttlSeconds(), minimum);
   }
 
   public static int serial(RRsetData soa) {
