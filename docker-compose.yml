@@ -1,6 +1,6 @@
 # A demo cluster of five nodes in three regions; n5 is a backup node. Start it with: docker compose up
-# The nodes answer DNS queries on host ports 5301 to 5305; set PORT_N1 to PORT_N5 to change the ports. See
-# docs/compose.md for examples.
+# The nodes answer DNS queries on host ports 5301 to 5305, and serve the web page on ports 5391 to 5395 of the host's
+# loopback address. Set PORT_N1 to PORT_N5 and WEB_N1 to WEB_N5 to change the ports. See docs/compose.md for examples.
 x-cluster: &cluster
   # The nodes create a cluster once all of them are running with empty volumes. A node that loses its volume
   # rejoins automatically.
@@ -8,6 +8,10 @@ x-cluster: &cluster
   SWARMDNS_SWARM_BOOTSTRAP_SECRET_FILE: /bootstrap/secret
   # The number of placement groups over which the zones are spread. With 0, every node holds every zone.
   ZONE_GROUPS: ${ZONE_GROUPS:-3}
+  # Plain HTTP is acceptable only because the web page is published on the host's loopback address.
+  SWARMDNS_API_ENABLED: "true"
+  SWARMDNS_API_ADDRESSES: 0.0.0.0
+  SWARMDNS_API_TLS: never
 
 x-node: &node
   image: swarmdns:0.4.0
@@ -49,7 +53,8 @@ services:
       SWARMDNS_ANSWERS_NSID: n1
       SWARMDNS_SWARM_ADDRESS: n1
       SWARMDNS_SWARM_REGION: europe
-    ports: ["${PORT_N1:-5301}:53/udp", "${PORT_N1:-5301}:53/tcp"]
+      SWARMDNS_API_URL: http://127.0.0.1:${WEB_N1:-5391}
+    ports: ["${PORT_N1:-5301}:53/udp", "${PORT_N1:-5301}:53/tcp", "127.0.0.1:${WEB_N1:-5391}:8081"]
     volumes: ["n1:/var/lib/swarmdns", "bootstrap:/bootstrap"]
 
   n2:
@@ -61,7 +66,8 @@ services:
       SWARMDNS_ANSWERS_NSID: n2
       SWARMDNS_SWARM_ADDRESS: n2
       SWARMDNS_SWARM_REGION: america
-    ports: ["${PORT_N2:-5302}:53/udp", "${PORT_N2:-5302}:53/tcp"]
+      SWARMDNS_API_URL: http://127.0.0.1:${WEB_N2:-5392}
+    ports: ["${PORT_N2:-5302}:53/udp", "${PORT_N2:-5302}:53/tcp", "127.0.0.1:${WEB_N2:-5392}:8081"]
     volumes: ["n2:/var/lib/swarmdns", "bootstrap:/bootstrap"]
 
   n3:
@@ -73,7 +79,8 @@ services:
       SWARMDNS_ANSWERS_NSID: n3
       SWARMDNS_SWARM_ADDRESS: n3
       SWARMDNS_SWARM_REGION: asia
-    ports: ["${PORT_N3:-5303}:53/udp", "${PORT_N3:-5303}:53/tcp"]
+      SWARMDNS_API_URL: http://127.0.0.1:${WEB_N3:-5393}
+    ports: ["${PORT_N3:-5303}:53/udp", "${PORT_N3:-5303}:53/tcp", "127.0.0.1:${WEB_N3:-5393}:8081"]
     volumes: ["n3:/var/lib/swarmdns", "bootstrap:/bootstrap"]
 
   n4:
@@ -85,7 +92,8 @@ services:
       SWARMDNS_ANSWERS_NSID: n4
       SWARMDNS_SWARM_ADDRESS: n4
       SWARMDNS_SWARM_REGION: europe
-    ports: ["${PORT_N4:-5304}:53/udp", "${PORT_N4:-5304}:53/tcp"]
+      SWARMDNS_API_URL: http://127.0.0.1:${WEB_N4:-5394}
+    ports: ["${PORT_N4:-5304}:53/udp", "${PORT_N4:-5304}:53/tcp", "127.0.0.1:${WEB_N4:-5394}:8081"]
     volumes: ["n4:/var/lib/swarmdns", "bootstrap:/bootstrap"]
 
   n5:
@@ -97,8 +105,20 @@ services:
       SWARMDNS_ANSWERS_NSID: n5
       SWARMDNS_SWARM_ADDRESS: n5
       SWARMDNS_SWARM_REGION: america
-    ports: ["${PORT_N5:-5305}:53/udp", "${PORT_N5:-5305}:53/tcp"]
+      SWARMDNS_API_URL: http://127.0.0.1:${WEB_N5:-5395}
+    ports: ["${PORT_N5:-5305}:53/udp", "${PORT_N5:-5305}:53/tcp", "127.0.0.1:${WEB_N5:-5395}:8081"]
     volumes: ["n5:/var/lib/swarmdns", "bootstrap:/bootstrap"]
+
+  # Sends light traffic for five minutes. Start it with: docker compose run --rm traffic
+  traffic:
+    image: swarmdns:0.4.0
+    pull_policy: never
+    profiles: [traffic]
+    entrypoint: [bash, /opt/swarmdns/config/demo/traffic.sh, "${TRAFFIC_SECONDS:-300}", "n1:53", "n2:53", "n3:53", "n4:53", "n5:53"]
+    init: true
+    networks: [swarm]
+    cap_drop: [ALL]
+    security_opt: ["no-new-privileges:true"]
 
 networks:
   swarm:

@@ -36,7 +36,9 @@ load_zones() {
     if [ "${ZONE_GROUPS:-0}" -gt 0 ]; then
       until_done swarmctl group spread "$ZONE_GROUPS"
     fi
-    until_done swarmctl apply "$ZONES" --yes --wait live --comment "first zones"
+    until_done swarmctl apply "$ZONES" --yes --wait live --comment "demo zones"
+    # The nodes cannot know that the addresses of these name servers lead to their published ports.
+    until_done swarmctl zone defaults --ns ns1.example.test. --ns ns2.example.test.
     touch "$ZONES_LOADED"
   fi
 }

@@ -128,7 +128,7 @@ public enum ProblemKind {
       WARNING,
       "clocks#a-clock-in-doubt",
       "A clock is in doubt",
-      "Correct the clock if it is wrong. Otherwise wait for a day, or run swarmctl clock confirm"),
+      "Correct the clock if it is wrong. A downtime or a laptop's sleep has the same effect; then wait for a day, or run swarmctl clock confirm"),
 
   // Recovery
   ENTRY_FAILED(
