@@ -17,13 +17,13 @@ public enum ProblemKind {
   // The cluster
   NO_LEADER(
       CRITICAL,
-      "troubleshooting#when-nodes-are-lost",
+      "recovery#when-nodes-are-lost",
       "A node knows of no leader",
       "Check the status on the other nodes. Start a majority of the voters, or repair the network",
       "SwarmdnsNoLeader"),
   GROUP_WITHOUT_LEADER(
       CRITICAL,
-      "troubleshooting#when-nodes-are-lost",
+      "recovery#when-nodes-are-lost",
       "A placement group has no leader",
       "Start a majority of its nodes, or see swarmctl group recover --help",
       "SwarmdnsNoLeader"),
@@ -45,7 +45,7 @@ public enum ProblemKind {
       "SwarmdnsNodeSilent"),
   NOT_IN_SYNC(
       WARNING,
-      "troubleshooting#when-nodes-are-lost",
+      "recovery#when-nodes-are-lost",
       "A node is not in sync with a leader",
       "Repair the node's connection to the voters",
       "SwarmdnsLeaderSilent"),
@@ -138,12 +138,12 @@ public enum ProblemKind {
       "Install a release that fixes the defect"),
   FENCED(
       CRITICAL,
-      "troubleshooting#a-second-cluster",
+      "recovery#a-second-cluster",
       "A node is fenced",
       "Make the node rejoin the recovered cluster"),
   SECOND_CLUSTER(
       CRITICAL,
-      "troubleshooting#a-second-cluster",
+      "recovery#a-second-cluster",
       "A node runs in a second cluster",
       "Choose one cluster, and make the other nodes rejoin it"),
   DUPLICATE(
@@ -153,17 +153,17 @@ public enum ProblemKind {
       "Empty the data directory on that machine before it joins the cluster: the copy contains the node's private keys"),
   LOST_CHANGES(
       WARNING,
-      "troubleshooting#a-second-cluster",
+      "recovery#a-second-cluster",
       "Committed changes were lost",
       "Repeat the changes that you still need, then delete the list"),
   LOST_CHANGES_EXPORT(
       CRITICAL,
-      "troubleshooting#a-second-cluster",
+      "recovery#a-second-cluster",
       "The list of lost changes cannot be saved",
       "The node keeps its outdated zones and retries. Check its data directory and free space"),
   FENCED_LOGS(
       INFO,
-      "troubleshooting#when-nodes-are-lost",
+      "recovery#when-nodes-are-lost",
       "Former logs are still on the disk",
       "Delete them once every group has a leader and no changes are missing"),
 
