@@ -17,6 +17,7 @@ readonly NODES_DEFAULT=5
 readonly GROUPS_DEFAULT=3
 readonly GROUPS_MAX=9
 readonly START_SECONDS_MAX=120
+readonly CATCH_UP_SECONDS_MAX=20
 readonly STOP_SECONDS_MAX=30
 readonly TRAFFIC_SECONDS_DEFAULT=300
 readonly ZONES_LOADED=$RUN/zones-loaded
@@ -218,7 +219,7 @@ try() {
 
 suggest() { printf '  %-32s # %s\n' "$1" "$2"; }
 
-require_cluster() { [ -n "$(nodes)" ] || fail "$RUN has no demo cluster; create one with: $SELF up"; }
+require_cluster() { [ -n "$(nodes)" ] || fail "there is no demo cluster in ./$RUN; create one with: $SELF up"; }
 
 traffic() {
   local seconds=${1:-$TRAFFIC_SECONDS_DEFAULT} number servers=()
@@ -243,7 +244,7 @@ print_environment() {
 status() {
   local number pid up=()
   if [ -z "$(nodes)" ]; then
-    echo "$RUN has no demo cluster; create one with: $SELF up"
+    echo "there is no demo cluster in ./$RUN; create one with: $SELF up"
     exit 1
   fi
   for number in $(nodes); do
@@ -307,6 +308,11 @@ start() {
   launch "$number"
   wait_until $START_SECONDS_MAX "$number" "does not answer" answers "$number" || exit 1
   wait_until $START_SECONDS_MAX "$number" "does not accept commands" accepts_commands "$number" || exit 1
+  # Without a quorum, the node answers from its own copy, but does not become READY.
+  local deadline=$((SECONDS + CATCH_UP_SECONDS_MAX))
+  while ! is_ready "$number" && [ $SECONDS -lt $deadline ]; do
+    sleep 0.2
+  done
   echo "n$number  answers on $(address "$number") port $DNS_PORT, $(state "$number")"
 }
 
@@ -323,7 +329,7 @@ down() {
       rm -rf "$(home "$number")"
     done
     rm -f "$ZONES_LOADED" "$NETWORK_FILE" "$RUN/apply.log" "$RUN/lock"
-    rmdir --ignore-fail-on-non-empty "$RUN"
+    [ ! -d "$RUN" ] || rmdir --ignore-fail-on-non-empty "$RUN"
     echo "deleted the cluster and its zones"
   fi
 }
@@ -332,7 +338,8 @@ demo() {
   local command=${1:-} number
   [ $# -eq 0 ] || shift
   case "$command" in
-    up | start | kill | stop | partition | heal | down) lock ;;
+    up) lock ;;
+    start | kill | stop | partition | heal | down) [ ! -d "$RUN" ] || lock ;;
   esac
   case "$command" in
     up) up "$@" ;;
