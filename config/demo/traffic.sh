@@ -51,9 +51,9 @@ echo "sending queries to ${#sockets[@]} nodes for $seconds s; press Ctrl-C to st
 ids=({A..Z}{a..z})
 sent=0
 while [ $SECONDS -lt "$seconds" ]; do
-  # The rate rises and falls within two minutes, between about 50 and 110 queries per second.
-  phase=$((SECONDS % 120 - 60))
-  for ((count = 11 - ${phase#-} / 10; count > 0; count--)); do
+  # The rate rises and falls within five minutes, between about 50 and 110 queries per second.
+  phase=$((SECONDS % 300 - 150))
+  for ((count = 11 - ${phase#-} / 25; count > 0; count--)); do
     # A write fails while its node is down, which the demo is meant to show.
     # shellcheck disable=SC2059 # the query is the format
     if printf "${ids[RANDOM % ${#ids[@]}]}${queries[RANDOM % ${#queries[@]}]}" \
