@@ -30,9 +30,15 @@ export function put(element, ...children) {
   return element;
 }
 
-/** Like put, but does nothing if the content is unchanged, which preserves text selections and animations. */
+/**
+ * Like put, but does nothing if the content is unchanged, which preserves text selections and animations. Details that
+ * the user has opened stay open.
+ */
 export function update(element, ...children) {
+  const opened = [...element.querySelectorAll("details[open] > summary")].map(({ textContent }) => textContent);
   const next = put(element.cloneNode(), children);
+  for (const summary of next.querySelectorAll("details > summary"))
+    if (opened.includes(summary.textContent)) summary.parentElement.open = true;
   if (!next.isEqualNode(element)) put(element, [...next.childNodes]);
 }
 

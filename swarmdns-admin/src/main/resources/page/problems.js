@@ -14,7 +14,10 @@ const VIEWS = {
   "views.md": ["views", "Views"],
 };
 
-/** Finds a command or an option. A command ends at punctuation, at the next sentence, or at a word that continues the current sentence. */
+/**
+ * Finds a command or an option. A command ends at punctuation, at the next sentence, or at a word that continues the
+ * current sentence.
+ */
 const COMMAND =
   /(swarm(?:ctl|dnsd)(?: (?![A-Z][a-z]|(?:again|and|for|if|on|or|shows|to|when|with) )[^\s,;]*[^\s,;.](?:\.(?= --))?)+|(?<= )--[a-z-]+)/;
 
@@ -76,7 +79,11 @@ function remedyOf({ message, remedy }) {
   return letters(message).includes(letters(remedy)) ? "" : sentence(remedy);
 }
 
-/** Returns the message and the remedy as sentences, with their commands in a monospaced font. @param {Problem} problem */
+/**
+ * Returns the message and the remedy as sentences, with their commands in a monospaced font. Omits the final dot of a
+ * name before a colon or a comma.
+ * @param {Problem} problem
+ */
 export function problemSentences(problem) {
   const text = [messageOf(problem), remedyOf(problem)]
     .filter(Boolean)

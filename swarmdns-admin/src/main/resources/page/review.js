@@ -23,11 +23,13 @@ function changedLines(plan) {
   const shown = withoutMovedComments(lines);
   if (lines.length === 0) return h("p", "There are no changes.");
   const serial = (plan.lines.length - lines.length) / 2;
-  const { records_added, records_removed, lines_left_out } = plan.summary;
+  const { records_added, records_removed, dnssec_records = 0, lines_left_out } = plan.summary;
+  // Only a zone that is created or deleted has DNSSEC records in its counts, and its other count is zero.
+  const [added, removed] = [records_added, records_removed].map((all) => Math.max(0, all - serial - dnssec_records));
   return [
     h(
       "p",
-      `${count(records_added - serial, "record")} added, ${count(records_removed - serial, "record")} removed.`,
+      `${count(added, "record")} added, ${count(removed, "record")} removed.`,
       (lines_left_out || lines.length > LINES_MAX) && " Only the first changes are shown:",
     ),
     h(

@@ -11,11 +11,14 @@ import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Converts a [Problem] to and from its released forms: [NodeTrouble] in gossip, and
 /// [StatusWarning] and [ClusterProblem] in the admin API.
 public final class ProblemMessages {
+  private static final Pattern EXPIRY_TIME = Pattern.compile(" at \\d{4}-[-\\dT:]+Z");
+
   private ProblemMessages() {}
 
   public static NodeTrouble toGossip(Problem problem) {
@@ -58,8 +61,8 @@ public final class ProblemMessages {
   /// Each holder of a secondary zone computes its own expiry time, so their texts differ.
   private static String condition(NodeTrouble trouble) {
     boolean isAboutPrimaries = trouble.getCode().equals(ProblemKind.PRIMARIES.releasedCode());
-    return isAboutPrimaries && !trouble.getSubject().isEmpty()
-        ? trouble.getCode() + " " + trouble.getSubject()
+    return isAboutPrimaries
+        ? EXPIRY_TIME.matcher(trouble.getText()).replaceAll("")
         : trouble.getText();
   }
 

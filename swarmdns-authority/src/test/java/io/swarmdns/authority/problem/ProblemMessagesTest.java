@@ -152,12 +152,13 @@ class ProblemMessagesTest {
     var problems =
         ProblemMessages.fromGossip(
             List.of(
-                unrefreshed("n1", "a.", "expires at 10:00:01"),
-                unrefreshed("n2", "a.", "expires at 10:00:02"),
-                unrefreshed("n3", "b.", "expires at 10:00:01")));
+                unrefreshed("n1", "a.", "expires at 2027-01-19T10:00:01Z"),
+                unrefreshed("n2", "a.", "expires at 2027-01-19T10:00:02Z"),
+                unrefreshed("n3", "a.", "(and 2 more) expires at 2027-01-19T10:00:01Z"),
+                unrefreshed("n4", "a.", "expired at 2027-01-19T09:00:00Z")));
 
     assertEquals(
-        List.of(List.of("n1", "n2"), List.of("n3")),
+        List.of(List.of("n1", "n2"), List.of("n3"), List.of("n4")),
         problems.stream().map(Problem::nodes).toList());
   }
 
