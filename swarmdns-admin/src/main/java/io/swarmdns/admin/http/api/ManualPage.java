@@ -15,29 +15,6 @@ import org.commonmark.renderer.text.TextContentRenderer;
 /// Converts a page of the manual from Markdown to HTML, with the heading anchors that GitHub uses.
 final class ManualPage {
 
-  private static final String TEMPLATE =
-      """
-      <!doctype html>
-      <html lang="en">
-        <head>
-          <meta charset="utf-8">
-          <meta name="viewport" content="width=device-width">
-          <title>%1$s · SwarmDNS</title>
-          <link rel="icon" href="%2$slogo.svg">
-          <link rel="stylesheet" href="%2$sfonts.css">
-          <link rel="stylesheet" href="%2$sstyle.css">
-          <link rel="stylesheet" href="%2$smanual.css">
-        </head>
-        <body>
-          <header class="top">
-            <a class="brand" href="%2$s" aria-label="SwarmDNS"><img src="%2$slogo.svg" width="20" height="20" alt=""><span>SwarmDNS</span></a>
-            <a class="contents" href="%2$smanual/docs/README.md">Contents</a>
-          </header>
-          <main class="manual">%3$s</main>
-        </body>
-      </html>
-      """;
-
   private static final List<Extension> EXTENSIONS =
       List.of(TablesExtension.create(), HeadingAnchorExtension.create());
   private static final Parser PARSER = Parser.builder().extensions(EXTENSIONS).build();
@@ -60,7 +37,28 @@ final class ManualPage {
     var title = new StringBuilder();
     new HtmlWriter(title)
         .text(TextContentRenderer.builder().build().render(document.getFirstChild()).strip());
-    return TEMPLATE.formatted(title, root, RENDERER.render(document));
+    return """
+    <!doctype html>
+    <html lang="en">
+      <head>
+        <meta charset="utf-8">
+        <meta name="viewport" content="width=device-width">
+        <title>%1$s · SwarmDNS</title>
+        <link rel="icon" href="%2$slogo.svg">
+        <link rel="stylesheet" href="%2$sfonts.css">
+        <link rel="stylesheet" href="%2$sstyle.css">
+        <link rel="stylesheet" href="%2$smanual.css">
+      </head>
+      <body>
+        <header class="top">
+          <a class="brand" href="%2$s" aria-label="SwarmDNS"><img src="%2$slogo.svg" width="20" height="20" alt=""><span>SwarmDNS</span></a>
+          <a class="contents" href="%2$smanual/docs/README.md">Contents</a>
+        </header>
+        <main class="manual">%3$s</main>
+      </body>
+    </html>
+    """
+        .formatted(title, root, RENDERER.render(document));
   }
 
   /// Lets the keyboard scroll the elements that can be wider than the screen.
