@@ -55,11 +55,11 @@ nodes() {
   done
 }
 
-# Prints the control ports of all nodes, as the value of SWARMCTL_SERVER.
+# Prints the control ports of the nodes that accept changes, as the value of SWARMCTL_SERVER.
 control_ports() {
   local number
   for number in $(nodes); do
-    printf '%s:%s\n' "$(address "$number")" $SWARM_PORT
+    [ "$(role "$number")" = backup ] || printf '%s:%s\n' "$(address "$number")" $SWARM_PORT
   done | paste -sd,
 }
 

@@ -126,6 +126,10 @@ up() {
     wait_until $START_SECONDS_MAX "$number" "does not answer" answers "$number" || exit 1
     echo "n$number  READY, answers on $(address "$number") port $DNS_PORT"
   done
+  # New nodes are READY before they vote, and the user may kill a node at once.
+  if [ "${#fresh[@]}" -gt 0 ] && [ "$wanted" -ge 3 ]; then
+    wait_until $START_SECONDS_MAX 1 "has too few voters" tolerates_failure || exit 1
+  fi
   began=$(((${EPOCHREALTIME/[.,]/} - began) / 100000))
   printf 'up: %s nodes after %d.%d s\n' "$wanted" $((began / 10)) $((began % 10))
   try "$wanted"
@@ -142,6 +146,10 @@ found() {
 has_leader() {
   # Each call of swarmctl would take CPU time from the starting node.
   accepts_commands "$1" && ctl "$1" status --timeout 5s -o json 2> /dev/null | grep -q '"leader": *"[^"]'
+}
+
+tolerates_failure() {
+  [[ $(ctl 1 status --timeout 5s -o json 2> /dev/null) =~ \"any_node_may_fail\":\ *true ]]
 }
 
 accepts_commands() {
