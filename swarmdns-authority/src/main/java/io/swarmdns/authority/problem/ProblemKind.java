@@ -275,7 +275,7 @@ public enum ProblemKind {
       "Start a primary node that has it, or run swarmctl issuer replace --root-key FILE again"),
   ADMINISTRATOR_EXPIRY(
       WARNING,
-      "cluster#administrators-certificates",
+      "access#replace-a-certificate",
       "An administrator's certificate expires",
       "Create a new administrator, and revoke the old one",
       "SwarmdnsClusterCertificateExpires"),
