@@ -13,10 +13,13 @@ x-cluster: &cluster
   SWARMDNS_API_ADDRESSES: 0.0.0.0
   SWARMDNS_API_TLS: never
 
-x-node: &node
+x-image: &image
   image: swarmdns:0.4.0
   # The image is in no registry; the service n1 builds it.
   pull_policy: never
+
+x-node: &node
+  <<: *image
   # Creates the shared secret, runs the node, and loads the demo zones into a new cluster.
   entrypoint: [bash, /opt/swarmdns/config/compose/node.sh]
   init: true
@@ -111,8 +114,7 @@ services:
 
   # Sends light traffic for five minutes. Start it with: docker compose run --rm traffic
   traffic:
-    image: swarmdns:0.4.0
-    pull_policy: never
+    <<: *image
     profiles: [traffic]
     entrypoint: [bash, /opt/swarmdns/config/demo/traffic.sh, "${TRAFFIC_SECONDS:-300}", "n1:53", "n2:53", "n3:53", "n4:53", "n5:53"]
     init: true
