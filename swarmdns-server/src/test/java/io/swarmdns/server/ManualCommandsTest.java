@@ -26,7 +26,9 @@ class ManualCommandsTest {
     List<String> wrong = new ArrayList<>();
     int count = 0;
     for (var page : pages()) {
-      var command = COMMAND.matcher(Files.readString(page));
+      // The walk-throughs store the output of date in this shell variable.
+      var command =
+          COMMAND.matcher(Files.readString(page).replace("$before", "2026-01-31T11:00:00Z"));
       while (command.find()) {
         count++;
         // The manual may mention a command without its required arguments.
