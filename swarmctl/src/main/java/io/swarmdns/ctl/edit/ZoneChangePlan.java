@@ -171,8 +171,8 @@ public record ZoneChangePlan(
         change.getComment().isEmpty() ? line : line + " (" + change.getComment() + ")");
   }
 
-  /// Like those of the web page, the counts omit DNSSEC records, and the SOA record if only its
-  /// serial changes.
+  /// The counts omit DNSSEC records, and the SOA record if only its serial changes. The web page
+  /// counts in the same way.
   static String summaryLine(PlanSummary summary, String firstLines) {
     if (unchanged(summary) && !summary.getFromBase()) {
       return summary.getOrigin()

@@ -11,7 +11,7 @@ import java.time.temporal.TemporalQueries;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Parses a time of day, such as `15:06`, as its most recent occurrence. The spellings are those of
+/// Parses a time of day, such as `15:06`, as its most recent occurrence. Accepts the same syntax as
 /// [FutureTime].
 public final class PastTime {
   /// Yesterday can lack the time, if the clocks were put forward.
