@@ -18,9 +18,6 @@ import java.util.stream.Stream;
 
 /// Warns if a secondary server that receives NOTIFY cannot transfer its zones.
 record TransferGrantCheck(CommandSession session, SecondarySetting server) {
-  /// Each zone takes one call.
-  private static final int ZONES_MAX = 20;
-
   private static final Pattern WITH_PORT = Pattern.compile("\\[(.*)](?::\\d+)?|([^:]*):\\d+");
 
   /// The server has been added by now, so a failure of the check does not fail the command.
@@ -61,9 +58,10 @@ record TransferGrantCheck(CommandSession session, SecondarySetting server) {
             .anyMatch(DomainName.parse(server.getKey())::equals);
   }
 
+  /// Each zone takes one call. The node has already limited the number of zones.
   private List<String> deniedZones() throws InterruptedException {
     var denied = new ArrayList<String>();
-    for (var zone : server.getZonesList().stream().limit(ZONES_MAX).toList()) {
+    for (var zone : server.getZonesList()) {
       var request =
           RightRequest.newBuilder()
               .setVerb(Verb.TRANSFER)
