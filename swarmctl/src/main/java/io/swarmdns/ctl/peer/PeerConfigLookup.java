@@ -108,15 +108,8 @@ record PeerConfigLookup(CommandSession session, String origin, Optional<String> 
         .getSecondariesList()
         .stream()
         .map(SecondaryStatus::getSetting)
-        .anyMatch(setting -> usesKey(setting, key) && isNotifiedOf(zone, setting));
-  }
-
-  private boolean usesKey(SecondarySetting secondary, String key) {
-    return secondary.getKey().equals(key)
-        || secondary.getKeyOverridesList().stream()
-            .anyMatch(it ->
-                it.getKey().equals(key)
-                    && TransferGrantLookup.covers(List.of(it.getZone()), origin));
+        .filter(setting -> isNotifiedOf(zone, setting))
+        .anyMatch(setting -> TransferGrantLookup.notifyKey(setting, origin).equals(key));
   }
 
   private boolean isNotifiedOf(ZoneInfo zone, SecondarySetting secondary) {

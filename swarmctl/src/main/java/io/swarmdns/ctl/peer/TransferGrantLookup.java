@@ -12,6 +12,7 @@ import io.swarmdns.proto.ListGrantsRequest;
 import io.swarmdns.proto.ListSecondariesRequest;
 import io.swarmdns.proto.RightDecision;
 import io.swarmdns.proto.RightRequest;
+import io.swarmdns.proto.SecondarySetting;
 import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.Comparator;
@@ -137,18 +138,22 @@ record TransferGrantLookup(
     for (var status :
         session.cluster().call(admin -> admin.listSecondaries(request)).getSecondariesList()) {
       var server = status.getSetting();
-      // Of the overrides that cover the zone, the one with the longest name applies.
-      var key =
-          server.getKeyOverridesList().stream()
-              .filter(override -> covers(List.of(override.getZone()), origin))
-              .max(Comparator.comparingInt(override -> override.getZone().length()))
-              .map(override -> override.getKey())
-              .orElse(covers(server.getZonesList(), origin) ? server.getKey() : "");
+      var key = covers(server.getZonesList(), origin) ? notifyKey(server, origin) : "";
       if (!key.isEmpty()) {
         return Optional.of(key);
       }
     }
     return Optional.empty();
+  }
+
+  /// Returns the TSIG key that signs a zone's NOTIFY messages to a server, or an empty string. Of
+  /// the overrides that cover the zone, the one with the longest name applies.
+  static String notifyKey(SecondarySetting server, String origin) {
+    return server.getKeyOverridesList().stream()
+        .filter(override -> covers(List.of(override.getZone()), origin))
+        .max(Comparator.comparingInt(override -> override.getZone().length()))
+        .map(override -> override.getKey())
+        .orElse(server.getKey());
   }
 
   private CommandFailure noGrantFailure(Optional<String> existingKey) {
