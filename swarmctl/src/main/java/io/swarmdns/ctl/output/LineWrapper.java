@@ -8,15 +8,16 @@ import java.util.regex.Pattern;
 /// Breaks text into lines at spaces. A word that is longer than a line stays whole, so that a key
 /// or a digest can be copied from the terminal.
 public final class LineWrapper {
-  /// A suggested command, which is assumed to end with its clause.
-  private static final Pattern COMMAND = Pattern.compile("\\bswarm(ctl|dnsd) .*?(?=[,;.] [^ -]|$)");
-
-  /// The parts of a message that stay on one line: its prefix, and commands. A command continues to
-  /// the next comma, semicolon or sentence outside quotes, because a zone name ends in a dot.
-  private static final Pattern UNBREAKABLE =
+  /// A suggested command. It continues to the next comma, semicolon or sentence outside quotes,
+  /// because a zone name ends in a dot.
+  private static final Pattern COMMAND =
       Pattern.compile(
-          "^swarmctl[\\w -]*: +|^ +|(\\bswarm(ctl|dnsd) |(?<=\\b(run|write): ))"
+          "(\\bswarm(ctl|dnsd) |(?<=\\b(run|write): ))"
               + "(?:'[^']*'|\"[^\"]*\"|(?![,;] |\\. [A-Z][a-z]).)*+");
+
+  /// The parts of a message that stay on one line: its prefix, and commands.
+  private static final Pattern UNBREAKABLE =
+      Pattern.compile("^swarmctl[\\w -]*: +|^ +|" + COMMAND.pattern());
 
   /// Stands for a space that is not a break. [Printable] escapes this character in all messages.
   private static final char FIXED_SPACE = '\0';
