@@ -130,6 +130,7 @@ test("an invited colleague sees only the chosen zones and the banner, until revo
   await see("Zones cannot be changed. Contact an operator.", tab);
   await tab.getByRole("link", { name: "Zones" }).click();
   await see("Read-only", tab);
+  assert.equal(await tab.locator("h1").textContent(), "Zones");
   await look("banner", tab);
 
   await page.reload();

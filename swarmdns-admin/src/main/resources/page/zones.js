@@ -186,7 +186,8 @@ function verdict(cluster, troubled) {
     const text = `${troubled.more ? "At least " : ""}${count(amount, "zone has", "zones have")} problems`;
     return [dot("waits"), text];
   }
-  return troubled.note || Number(cluster.zones) === 0 ? "Zones" : [dot(), "No zone has problems"];
+  const isUnconfirmed = troubled.note || obstacle.problem || Number(cluster.zones) === 0;
+  return isUnconfirmed ? "Zones" : [dot(), "No zone has problems"];
 }
 
 export async function zones({ parameters, signal }) {
@@ -209,7 +210,11 @@ export async function zones({ parameters, signal }) {
   const list = h("div", page ? [] : await deleted(q && (await convert({ search: q })).search));
   const none =
     q || only || offset || view ? h("p.soft", q ? "No zone name matches." : "No matching zones.") : welcome();
-  const draw = () => page && put(list, page.zones.length > 0 ? listed(page, { sort, offset }, go) : none);
+  const title = heading();
+  const draw = () => {
+    put(title, (q && `Results for “${q}”`) || (view ? `Zones in view ${view}` : verdict(cluster, troubled)));
+    if (page) put(list, page.zones.length > 0 ? listed(page, { sort, offset }, go) : none);
+  };
   draw();
   events.addEventListener("availability", draw, { signal });
   const chips = Object.entries({ ...FILTERS, ...(seesAll() && { deleted: "Deleted" }) }).map(([value, label]) =>
@@ -229,7 +234,7 @@ export async function zones({ parameters, signal }) {
   return [
     h(
       "div.head",
-      heading((q && `Results for “${q}”`) || (view ? `Zones in view ${view}` : verdict(cluster, troubled))),
+      title,
       cluster && !view && !q && h("p.summary.wide", `${count(cluster.zones, "zone")} in total`),
       mayEdit() &&
         h(
