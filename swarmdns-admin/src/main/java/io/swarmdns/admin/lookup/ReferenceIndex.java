@@ -155,14 +155,15 @@ final class ReferenceIndex {
   }
 
   private void add(Tables tables, ZoneVersion zone) {
-    var references = new ZoneReferences(zone, new Dependencies(zone, store.hasher()));
-    var outside =
-        references.targets().stream().filter(name -> !name.isAtOrBelow(zone.origin())).toList();
-    outside.forEach(target -> addReferrer(tables, zone.id(), target));
+    var records = new Dependencies(zone, store.hasher());
     if (zone.recordCount() > SCANNED_RECORDS_MAX) {
+      var references = new ZoneReferences(zone, records);
       tables.large().put(zone.id(), references);
+      references.targets().forEach(target -> addReferrer(tables, zone.id(), target));
     } else {
+      var outside = ZoneReferences.outsideTargets(zone, records);
       tables.byZone().put(zone.id(), outside);
+      outside.forEach(target -> addReferrer(tables, zone.id(), target));
     }
   }
 

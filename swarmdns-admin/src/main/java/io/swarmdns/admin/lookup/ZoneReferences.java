@@ -41,6 +41,15 @@ final class ZoneReferences {
     serial = zone.serial();
   }
 
+  /// Returns the names outside a zone that its records need. This is much faster than building the
+  /// sorted tables of an instance.
+  static List<DomainName> outsideTargets(ZoneVersion zone, Dependencies records) {
+    var targets = new HashSet<DomainName>();
+    records.forEach(record -> targets.add(record.target()));
+    PendingReference.in(zone.notes()).forEach(it -> targets.add(it.record().target()));
+    return targets.stream().filter(name -> !name.isAtOrBelow(zone.origin())).toList();
+  }
+
   private static List<DomainName> unsteadyNames(ZoneVersion zone, List<PendingReference> pending) {
     return Stream.concat(
             SourceRecord.in(zone).stream().map(SourceRecord::owner),

@@ -20,6 +20,8 @@ public record SpfRecord(int lookups, List<DomainName> includes) {
   private static final Pattern VERSION = Pattern.compile("(?i)v=spf1( |$)");
   private static final Pattern TARGET =
       Pattern.compile("[-+?~]?([a-z]+)[:=]((?:[\\w-]{1,63}\\.){1,30}[\\w-]{1,63})\\.?(?:/.*)?");
+  private static final Pattern SPACES = Pattern.compile(" +");
+  private static final Pattern ALL = Pattern.compile("[-+?~]?all");
   private static final Pattern OWN_NAME = Pattern.compile("[-+?~]?(a|mx)(?:/.*)?");
 
   /// The types that each kind of term queries.
@@ -48,8 +50,8 @@ public record SpfRecord(int lookups, List<DomainName> includes) {
     if (!is(text)) {
       return List.of();
     }
-    var all = List.of(text.toLowerCase(Locale.ROOT).split(" +", -1));
-    var reached = all.stream().takeWhile(term -> !term.matches("[-+?~]?all")).toList();
+    var all = List.of(SPACES.split(text.toLowerCase(Locale.ROOT), -1));
+    var reached = all.stream().takeWhile(term -> !ALL.matcher(term).matches()).toList();
     if (reached.size() == all.size()) {
       return all;
     }
