@@ -2,7 +2,7 @@
 # The container's health check. Succeeds if the node's /ready endpoint returns status 200.
 set -euo pipefail
 
-# The node that created the cluster is healthy only after it has loaded the demo zones.
+# The node that created the cluster is healthy only after it has loaded the demo zones, and any one node may fail.
 data=${SWARMDNS_NODE_DATA_DIRECTORY:-/var/lib/swarmdns/data}
 [ ! -e "$data/bootstrap/founded" ] || [ -e "${data%/*}/zones-loaded" ]
 

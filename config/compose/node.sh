@@ -16,6 +16,8 @@ readonly SHARED=/bootstrap
 readonly WAIT_SECONDS_MAX=600
 # How long a founder waits for containers that have not started yet.
 readonly START_SECONDS_MAX=10
+# A modified compose file may have too few nodes to tolerate a failure.
+readonly VOTERS_SECONDS_MAX=60
 umask 077
 
 # Retries a command until it succeeds. After a timeout, prints the command's last output and fails.
@@ -39,8 +41,23 @@ load_zones() {
     until_done swarmctl apply "$ZONES" --yes --wait live --comment "demo zones"
     # The nodes cannot know that the addresses of these name servers lead to their published ports.
     until_done swarmctl zone defaults --ns ns1.example.test. --ns ns2.example.test.
+    if [ -n "${SWARMDNS_SWARM_BOOTSTRAP_PEERS:-}" ]; then
+      await_voters
+    fi
     touch "$ZONES_LOADED"
   fi
+}
+
+# New nodes are ready before they vote, and the user may kill a node as soon as all containers are healthy.
+await_voters() {
+  local deadline=$((SECONDS + VOTERS_SECONDS_MAX))
+  until [[ $(swarmctl status -o json 2> /dev/null) =~ \"any_node_may_fail\":\ *true ]]; do
+    if [ $SECONDS -ge $deadline ]; then
+      echo "the cluster cannot tolerate the failure of every node yet; see swarmctl status" >&2
+      return
+    fi
+    sleep 1
+  done
 }
 
 # Creates the bootstrap secret. All containers may do this concurrently: only the first hard link succeeds,
