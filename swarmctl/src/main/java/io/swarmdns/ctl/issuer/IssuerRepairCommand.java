@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
     description = "Restores the access to the DNSSEC and ACME keys after an issuing key was lost.",
     footer = {
       "",
-      "Up to version 0.2.0, replacing the issuer could make these keys unreadable, and a primary node that joined afterwards signed backups with the wrong key. swarmctl status reports both conditions.",
+      "Use this command if swarmctl status reports that keys cannot be decrypted, or that a node signs backups with the wrong key.",
       "",
       "Without a backup key from before the damage, only --new-keys helps. First remove the DS records of all signed zones at their registrars, and wait for their TTL. Then run the command, and add the DS records that swarmctl dnssec ds shows.",
       "",
