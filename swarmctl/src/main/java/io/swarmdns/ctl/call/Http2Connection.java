@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import javax.net.ssl.SSLException;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http2.H2Error;
 import org.apache.hc.core5.http2.config.H2Param;
@@ -63,6 +64,9 @@ final class Http2Connection implements Closeable {
   private int unacknowledged;
   private boolean acceptsCalls = true;
 
+  /// A TLS alert can arrive before the first call has opened its stream.
+  private @Nullable SSLException tlsFailure;
+
   private Http2Connection(ConnectedSocket transport) {
     this.transport = transport;
     this.out = new BufferedOutputStream(transport.out(), FRAME_BYTES);
@@ -92,7 +96,7 @@ final class Http2Connection implements Closeable {
   synchronized Http2Stream open(List<Header> headers, Http2Stream.ResponseListener listener)
       throws IOException {
     if (!acceptsCalls) {
-      throw new ConnectException("the connection is closed");
+      throw tlsFailure != null ? tlsFailure : new ConnectException("the connection is closed");
     }
     var stream = new Http2Stream(nextId, listener, streamWindow);
     nextId += 2;
@@ -191,6 +195,9 @@ final class Http2Connection implements Closeable {
     List<Http2Stream> ended;
     synchronized (this) {
       acceptsCalls = false;
+      if (why.getCause() instanceof SSLException e) {
+        tlsFailure = e;
+      }
       ended = streams.values().stream().filter(which).toList();
       ended.forEach(this::removeStream);
     }

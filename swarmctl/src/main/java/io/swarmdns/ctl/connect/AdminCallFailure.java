@@ -58,7 +58,7 @@ public record AdminCallFailure(Kind kind, String message) {
 
   /// Condenses the failures of one call at several nodes. If a node has rejected the identity, that
   /// failure comes first, and lost connections are omitted: a node that rejects the identity closes
-  /// the connection, often before its TLS alert is read.
+  /// the connection, and some systems then discard its TLS alert.
   public static List<AdminCallFailure> condense(List<AdminCallFailure> failures) {
     var rejection = failures.stream().filter(each -> isIdentityRejection(each.message)).findFirst();
     if (rejection.isEmpty()) {

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnixDomainSocketAddress;
@@ -89,7 +88,7 @@ final class NodeConnector {
   private Socket connectTcp(Endpoint.Tcp to) throws IOException {
     var failure = new ConnectException("the host name has no address");
     for (InetAddress address : InetAddress.getAllByName(to.host())) {
-      var socket = new Socket(Proxy.NO_PROXY);
+      var socket = new ReadReportingSocket();
       try {
         socket.setTcpNoDelay(true);
         socket.connect(

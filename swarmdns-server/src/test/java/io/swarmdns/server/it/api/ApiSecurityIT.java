@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonParser;
 import io.swarmdns.server.it.ApiClient;
+import io.swarmdns.server.it.Swarmctl;
 import io.swarmdns.server.it.TestCluster;
 import io.swarmdns.server.it.TestNode;
 import java.io.IOException;
@@ -304,6 +305,12 @@ final class ApiSecurityIT {
         "-HX-API-Key: " + secret(owner.run(home, "curl", "-sk", "--json", "{}", "-E" + bob, url));
     assertTrue(owner.run(home, "curl", "-sk", session, url).contains("\"zones\":[\"auto.test.\"]"));
     other.ctl("admin", "revoke", "bob").mustSucceed();
+    // The node's TLS alert races with the client's writes.
+    for (int attempt = 0; attempt < 20; attempt++) {
+      var denied =
+          Swarmctl.run(List.of("zone", "list", "--server", other.control(), "--identity", bob));
+      assertTrue(denied.text().contains("revoked"), denied::text);
+    }
     assertTrue(owner.run(home, "curl", "-sk", session, url).contains("unauthenticated"));
     assertTrue(
         owner.run(home, "curl", "-s", url.replace("https", "http")).contains("requires HTTPS"));
