@@ -145,6 +145,11 @@ public final class BackupCommand extends CommandGroup {
     /// Writes the files of a new key, or of the key in `from`.
     static BackupIdentity generate(CommandSession session, String name, @Nullable Path from)
         throws InterruptedException, IOException {
+      var directory = Path.of(name + ".key").getParent();
+      if (directory != null && !FileStatus.exists(directory)) {
+        throw CommandFailure.failed(
+            "cannot create the key files: the directory " + directory + " does not exist");
+      }
       var reply =
           session.cluster().call(admin -> admin.getBackups(BackupsRequest.getDefaultInstance()));
       if (!reply.hasSigner()) {
