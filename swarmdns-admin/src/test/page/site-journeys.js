@@ -117,6 +117,7 @@ test("the cluster view leads to the production checklist", async () => {
   await visit("swarm");
   await page.getByRole("link", { name: "Production checklist" }).click();
   await page.getByRole("heading", { name: "Root key" }).waitFor();
+  await page.getByRole("listitem").filter({ hasText: "TLS certificate" }).getByText("Not applicable").waitFor();
   await look("checklist");
 });
 
