@@ -202,7 +202,7 @@ class AccessAndMembershipTest {
     assertTrue(node.state.settings().isRevoked(editor.subject().enrolment()));
     assertFails(
         Status.Code.NOT_FOUND,
-        "administrator edith not found",
+        "administrator edith not found; see swarmctl admin list. If the person was invited",
         () -> node.admin().revokeAdmin(RevokeAdminRequest.newBuilder().setName("edith").build()));
     // A new administrator with the same name does not make the old certificate valid again.
     createAdmin("edith", Level.OWNER);

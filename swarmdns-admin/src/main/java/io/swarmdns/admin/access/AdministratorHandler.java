@@ -156,7 +156,7 @@ public record AdministratorHandler(AdminContext context, IssuerStore issuer) {
     return context.change(
         actor,
         now -> {
-          var seen = Arguments.existing(now, Kind.ADMIN, name, "administrator", "admin list");
+          var seen = now.get(Kind.ADMIN, name).orElseThrow(() -> unknownAdministrator(name));
           if (!request.getForce() && isLastOwner(now, seen)) {
             throw Arguments.failedPrecondition(
                 "cannot revoke "
@@ -170,6 +170,14 @@ public record AdministratorHandler(AdminContext context, IssuerStore issuer) {
           return SettingsChanges.remove(seen)
               .addSet(NodeHandler.revocation(enrolment, name, reason, context.clock()));
         });
+  }
+
+  private static RuntimeException unknownAdministrator(String name) {
+    return Arguments.notFound(
+        "administrator "
+            + Arguments.printable(name)
+            + " not found; see swarmctl admin list. If the person was invited or uses OpenID"
+            + " Connect, revoke the session under Access on the web page");
   }
 
   private static boolean isLastOwner(Settings now, Setting admin) {

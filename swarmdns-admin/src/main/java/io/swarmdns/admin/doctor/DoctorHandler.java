@@ -136,7 +136,7 @@ public record DoctorHandler(AdminContext context, BindableService service) {
       list.add(
           Item.BACKUP,
           State.FAILED,
-          "no external vault has the newest backup; configure the same storage on all primary nodes, such as a shared directory or an S3 bucket, and run swarmctl backup now",
+          "the newest backup is stored only on the cluster's own nodes, and would be lost with them; configure the same shared directory or S3 bucket on all primary nodes, and run swarmctl backup now",
           ShellCommand.of("swarmdnsd set-config backup.vaults=/mnt/backups/dns"));
     }
     var drill = backups.getDrill();
