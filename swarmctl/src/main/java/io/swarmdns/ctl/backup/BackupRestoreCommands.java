@@ -26,6 +26,7 @@ import io.swarmdns.proto.ArchivedStream;
 import io.swarmdns.proto.BackupPoint;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.OpenedKey;
+import io.swarmdns.proto.TimedChangeInfo;
 import io.swarmdns.system.Plural;
 import io.swarmdns.system.ShellCommand;
 import java.io.IOException;
@@ -236,7 +237,10 @@ final class BackupRestoreCommands {
       if (equalsLatest) {
         session.note(
             "nothing differs: the latest backup already has the zone's current records;"
-                + " to restore an earlier state, add --until, such as --until 2h");
+                + " to restore an earlier state, add --until, such as --until 2h"
+                + (yes.given() && !changesNothing
+                    ? ". With --yes, only the serial is raised"
+                    : ""));
       } else if (!changesNothing && !plan.plan().summary().getZoneIsNew()) {
         explainReplacement(session);
       }
@@ -252,7 +256,32 @@ final class BackupRestoreCommands {
         return ExitCode.FAILED;
       }
       steering.commit(session);
-      return new EditRunner(session, edit, text.name()).afterConfirmation().run(plan.toImport());
+      var code =
+          new EditRunner(session, edit, text.name()).afterConfirmation().run(plan.toImport());
+      if (code == ExitCode.DONE && plan.plan().summary().getZoneIsNew()) {
+        warnOfStoppedChanges(session);
+      }
+      return code;
+    }
+
+    /// The commit of a new zone does not name the timed changes that it has stopped. The zone is
+    /// restored by now, so a failure to list them does not fail the command.
+    private void warnOfStoppedChanges(CommandSession session) throws InterruptedException {
+      var list = ShellCommand.of("swarmctl change list", restoredName());
+      try {
+        long stopped =
+            new TimedChangeReader(session)
+                .affecting(restoredName(), _ -> true).stream()
+                    .filter(change -> change.getState() == TimedChangeInfo.State.STOPPED)
+                    .count();
+        if (stopped > 0) {
+          session.warn(
+              "the restored zone has %s; see %s"
+                  .formatted(Plural.of(stopped, "stopped timed change"), list));
+        }
+      } catch (CommandFailure _) {
+        session.note("the zone's timed changes were not checked; see " + list);
+      }
     }
 
     private void explainReplacement(CommandSession session) throws InterruptedException {

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.swarmdns.server.it.ApiClient;
 import io.swarmdns.server.it.FakeClock;
 import io.swarmdns.server.it.Operator;
+import io.swarmdns.server.it.Swarmctl;
 import io.swarmdns.server.it.TestCluster;
 import io.swarmdns.server.it.TestNode;
 import io.swarmdns.server.signing.ValidatingResolver;
@@ -91,6 +92,29 @@ class TimedChangesIT {
         api.expect(404, path);
       }
       assertTrue(api.expect(200, "GET timed-changes").contains("'changes':[]"));
+    }
+  }
+
+  @Test
+  void theRestoreOfADeletedZoneReportsTheChangesThatItStops() throws Exception {
+    try (var cluster = new TestCluster().inProcess()) {
+      var node = cluster.found("n1");
+      var owner = new Operator(node, home);
+      var editor = home.resolve("editor.pem");
+      owner.run("admin create editor --level editor --out " + editor);
+      owner.run("zone create timed.test --ns ns.example.net");
+      owner.run("record set timed.test www A 192.0.2.9 --for 1h");
+      owner.run("backup keygen " + home.resolve("owner"));
+      owner.run("backup recipients add owner " + home.resolve("owner.pub"));
+      owner.run("backup now --wait 60s");
+      var saved = Instant.now();
+      owner.run("zone delete timed.test --yes");
+
+      var restore =
+          "backup restore --zone timed.test --yes --until %s --key %s --server %s --identity %s"
+              .formatted(saved, home.resolve("owner.key"), node.control(), editor);
+      var output = Swarmctl.run(List.of(restore.split(" "))).mustSucceed();
+      assertTrue(output.contains("the restored zone has 1 stopped timed change"), output);
     }
   }
 
