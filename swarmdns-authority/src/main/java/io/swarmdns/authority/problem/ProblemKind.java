@@ -51,13 +51,13 @@ public enum ProblemKind {
       "SwarmdnsLeaderSilent"),
   CATCHING_UP(
       INFO,
-      "cluster",
+      "reference/monitoring#node-states",
       "A node is catching up",
       "Wait, and check that its LAG decreases",
       "SwarmdnsNotReady"),
   DIVERGED(
       CRITICAL,
-      "recovery",
+      "reference/failures#damaged-logs-and-disks",
       "The zone data of two nodes differs",
       "Wait until the node has fetched its zones again",
       "SwarmdnsZonesDiffer"),
@@ -95,7 +95,7 @@ public enum ProblemKind {
       "Add a primary node or a witness in another region"),
   LEADER_LINK(
       CRITICAL,
-      "troubleshooting",
+      "troubleshooting#symptoms",
       "Changes cannot reach the leader",
       "Send changes to another node. Check the firewalls and the MTU between the reporting node and the leader's peer port, by default TCP 7531"),
   NO_HOLDER(
@@ -110,12 +110,12 @@ public enum ProblemKind {
       "Queries use the other routes. Check the firewalls and the MTU between the reporting node and the other node's peer port, by default TCP 7531"),
   NO_COMMITS(
       CRITICAL,
-      "troubleshooting",
+      "troubleshooting#slow-answers-and-changes",
       "The leader cannot commit changes",
       "Check the voters' disks, and that the network between the voters passes large packets"),
   EDITOR_STALLED(
       CRITICAL,
-      "troubleshooting",
+      "troubleshooting#slow-answers-and-changes",
       "The leader has stopped processing changes",
       "Changes fail until another voter leads the group. Check this node's log, disk and HSM, then restart the node"),
   CLOCK_SKEW(
@@ -170,7 +170,7 @@ public enum ProblemKind {
   // Nodes
   TASK_FAILING(
       WARNING,
-      "monitoring",
+      "reference/problems#self-checks-and-tasks",
       "A background task keeps failing or hangs",
       "Correct the cause; the task is retried automatically. If it hangs after all other problems have ended, restart the node"),
   INTERNAL_ERROR(
@@ -190,9 +190,9 @@ public enum ProblemKind {
       "Repair the name's records or the resolver, or add the name to /etc/hosts"),
   PORT_UNBOUND(
       CRITICAL,
-      "cluster#ports",
+      "reference/cluster#host-names",
       "A node cannot listen for other nodes",
-      "The node serves its stored zones and retries. Make the name resolve, or set swarm.bind and restart the node"),
+      "The node serves its stored zones and retries. Make the name resolve, or set swarm.bind to an IP address and restart the node"),
   MORE_PROBLEMS(
       WARNING,
       "monitoring",
@@ -246,7 +246,7 @@ public enum ProblemKind {
       "SwarmdnsMemoryLimitNear"),
   CPU(
       WARNING,
-      "troubleshooting",
+      "troubleshooting#slow-answers-and-changes",
       "A node lacks CPU time",
       "Raise its CPU limit, or reduce the load or the swapping on its machine"),
 
@@ -298,7 +298,7 @@ public enum ProblemKind {
       "Correct the cause, then run swarmctl certificate renew"),
   KEY_SEAL(
       CRITICAL,
-      "signing",
+      "reference/upgrade-notes#unreadable-private-keys",
       "Signed zones cannot be changed or renewed",
       "Run swarmctl issuer repair --key FILE with a backup key"),
   HSM(
@@ -328,7 +328,7 @@ public enum ProblemKind {
       "SwarmdnsBackupLate"),
   BACKUP_SPACE(
       WARNING,
-      "backup",
+      "reference/backup#storage",
       "A node has no space for backups",
       "Free disk space, or raise backup.quota"),
   BACKUP_FORK(
@@ -338,12 +338,12 @@ public enum ProblemKind {
       "Check for a second cluster or a disk rollback"),
   BACKUP_SIGNER(
       CRITICAL,
-      "backup",
+      "reference/upgrade-notes#a-wrong-backup-signer",
       "Backups have an untrusted signature",
       "Start and upgrade all primary nodes. If this warning remains, see swarmctl issuer repair --help"),
   BACKUP_SIGNER_UNTESTED(
       WARNING,
-      "backup",
+      "reference/upgrade-notes#a-wrong-backup-signer",
       "A backup key may reject new backups",
       "Run swarmctl backup drill --key FILE with each backup key"),
   DRILL_FAILED(
@@ -391,7 +391,11 @@ public enum ProblemKind {
       "A zone file was rejected",
       "Correct the file and reload the node; until then, the previous version of the zone is served, if there is one",
       "SwarmdnsZoneRefused"),
-  PLACEHOLDERS(WARNING, "api", "A zone lacks its SOA or NS records", "Add the missing records"),
+  PLACEHOLDERS(
+      WARNING,
+      "reference/api#differences-from-powerdns",
+      "A zone lacks its SOA or NS records",
+      "Add the missing records"),
   MISSING_DELEGATION(
       INFO,
       "delegation#inside-the-cluster",
@@ -464,7 +468,7 @@ public enum ProblemKind {
       "SwarmdnsTransferHeld"),
   ZONE_RESERVED(
       WARNING,
-      "gitops",
+      "reference/settings#order-of-changes",
       "An unfinished apply blocks the updates and transfers of a zone",
       "Repeat the run, or remove the reservation"),
   TIMED_CHANGE(
@@ -474,7 +478,7 @@ public enum ProblemKind {
       "Review it with swarmctl change list, then confirm or cancel it"),
   PTR_RANGE(
       WARNING,
-      "zones#reverse-zones",
+      "reference/views#sources-of-ptr-records",
       "Automatic PTR records are missing",
       "Repeat swarmctl zone ptr ZONE --network NETWORK with the address range"),
 
@@ -485,7 +489,10 @@ public enum ProblemKind {
       "A name in a private zone has public records",
       "Move internal records into the private zone"),
   PUBLIC_IN_VIEW_ZONE(
-      INFO, "views", "A view hides a public name", "Add the record to the view's zone"),
+      INFO,
+      "reference/views#warnings",
+      "A view hides a public name",
+      "Add the record to the view's zone"),
   INHERITED_ADDRESS(
       INFO,
       "views#overlays",
@@ -513,9 +520,9 @@ public enum ProblemKind {
       "Exclude the server from the view, or add it with --view"),
   UNSIGNED_TWIN(
       INFO,
-      "views",
+      "reference/views#dnssec",
       "A view's zone may fail validation",
-      "Sign the view's zone, or exempt it at its resolvers"),
+      "Replace the view's zone with an overlay, or give its resolvers a negative trust anchor"),
 
   // Steering
   ALIAS(
@@ -606,13 +613,13 @@ public enum ProblemKind {
       "SwarmdnsRefused"),
   OVERLOAD(
       CRITICAL,
-      "troubleshooting",
+      "troubleshooting#slow-answers-and-changes",
       "Queries are being dropped",
       "Add processors, or filter the flood upstream",
       "SwarmdnsQueriesLost"),
   SLOW(
       WARNING,
-      "troubleshooting",
+      "troubleshooting#slow-answers-and-changes",
       "Answers are slow",
       "The node lacks processor time: check other processes on the machine and the container's CPU limit",
       "SwarmdnsSlowAnswers"),
@@ -624,7 +631,7 @@ public enum ProblemKind {
       "SwarmdnsManyLimited"),
   GARBAGE(
       INFO,
-      "troubleshooting",
+      "troubleshooting#slow-answers-and-changes",
       "Many packets are not DNS queries",
       "Filter the packets upstream if answers are slow");
 
