@@ -221,7 +221,8 @@ public final class ZoneCommand extends CommandGroup {
       var request = FollowRequest.newBuilder().setOrigin(zone.id()).setNode(node).build();
       session.cluster().call(admin -> admin.followZone(request));
       session.done(
-          zone.id() + " now follows its zone file" + (node.isEmpty() ? "" : " on node " + node));
+          "%s now follows its zone file%s; reload the node to apply the file"
+              .formatted(zone.id(), node.isEmpty() ? "" : " on node " + node));
       return ExitCode.DONE;
     }
   }

@@ -1,6 +1,7 @@
 package io.swarmdns.server.cli;
 
 import io.swarmdns.cluster.backup.restore.ClusterRestore;
+import io.swarmdns.system.Plural;
 import io.swarmdns.zone.name.ZoneId;
 import java.io.PrintWriter;
 import java.util.List;
@@ -53,9 +54,8 @@ record RestoreWarnings(ClusterRestore backup, boolean isEarlierState, boolean ke
   private static void printSignedZones(List<ZoneId> signed, PrintWriter out) {
     if (!signed.isEmpty()) {
       out.printf(
-          "%d zones are signed by an external signer and keep their old"
-              + " serials: sign them again with higher serials%n",
-          signed.size());
+          "%s with an external signer kept the old serial: sign each again with a higher serial%n",
+          Plural.of(signed.size(), "zone"));
       signed.stream().limit(SIGNED_SHOWN).forEach(zone -> out.println("  " + zone));
     }
   }
