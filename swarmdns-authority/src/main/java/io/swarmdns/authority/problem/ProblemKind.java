@@ -328,7 +328,7 @@ public enum ProblemKind {
       "SwarmdnsBackupLate"),
   BACKUP_SPACE(
       WARNING,
-      "reference/backup#storage",
+      "backup#retention",
       "A node has no space for backups",
       "Free disk space, or raise backup.quota"),
   BACKUP_FORK(
@@ -338,12 +338,12 @@ public enum ProblemKind {
       "Check for a second cluster or a disk rollback"),
   BACKUP_SIGNER(
       CRITICAL,
-      "reference/upgrade-notes#a-wrong-backup-signer",
+      "backup#check",
       "Backups have an untrusted signature",
       "Start and upgrade all primary nodes. If this warning remains, see swarmctl issuer repair --help"),
   BACKUP_SIGNER_UNTESTED(
       WARNING,
-      "reference/upgrade-notes#a-wrong-backup-signer",
+      "backup#check",
       "A backup key may reject new backups",
       "Run swarmctl backup drill --key FILE with each backup key"),
   DRILL_FAILED(
@@ -489,10 +489,7 @@ public enum ProblemKind {
       "A name in a private zone has public records",
       "Move internal records into the private zone"),
   PUBLIC_IN_VIEW_ZONE(
-      INFO,
-      "reference/views#warnings",
-      "A view hides a public name",
-      "Add the record to the view's zone"),
+      INFO, "views#views", "A view hides a public name", "Add the record to the view's zone"),
   INHERITED_ADDRESS(
       INFO,
       "views#overlays",
@@ -520,7 +517,7 @@ public enum ProblemKind {
       "Exclude the server from the view, or add it with --view"),
   UNSIGNED_TWIN(
       INFO,
-      "reference/views#dnssec",
+      "views#overlays",
       "A view's zone may fail validation",
       "Replace the view's zone with an overlay, or give its resolvers a negative trust anchor"),
 
@@ -649,7 +646,8 @@ public enum ProblemKind {
     this(severity, place, title, remedy, "");
   }
 
-  /// @param place a page of the manual, optionally followed by `#` and the anchor of a heading
+  /// @param place a page of the manual, optionally followed by `#` and the anchor of a heading. The
+  ///   web page assigns a problem to its views Backups, Steering and Views by this page.
   ProblemKind(Severity severity, String place, String title, String remedy, String alert) {
     this.severity = severity;
     int hash = place.indexOf('#');
