@@ -116,16 +116,16 @@ public final class BackupBench extends ClusterBenchCommand {
       throws IOException, StatusException, InterruptedException {
     Path journal = node.home().vault().resolve("journal");
     long before = FileBackupBaseline.bytes(journal);
-    zones.edit(node, edited);
+    // The commit index may be higher, because of later entries that start no journal segment.
+    long lastEdit = zones.edit(node, edited);
     long startNanos = System.nanoTime();
-    long committed = node.admin().status().getCommittedIndex();
     var vault = new DirectoryVault(node.home().vault());
     Await.until(
         "the backup journal contains every change",
         BenchCluster.TIMEOUT,
         () ->
             vault.list(ObjectName.journal(0)).stream()
-                .anyMatch(part -> part.span().orElseThrow().last() >= committed));
+                .anyMatch(part -> part.span().orElseThrow().last() >= lastEdit));
     double seconds = (System.nanoTime() - startNanos) / 1e9;
     return new FileBackupBaseline.Cost(seconds, FileBackupBaseline.bytes(journal) - before);
   }

@@ -6,10 +6,11 @@ import io.swarmdns.proto.Refused;
 public sealed interface AttemptResult {
   /// The edit is durable on a majority of the voters.
   ///
+  /// @param index the edit's index in the replicated log
   /// @param committedNanos the time from sending the edit until its commit was reported
   /// @param liveNanos the time from sending the edit until all live nodes served it, or -1 if the
   ///   client did not wait for that
-  record Done(long committedNanos, long liveNanos) implements AttemptResult {}
+  record Done(long index, long committedNanos, long liveNanos) implements AttemptResult {}
 
   /// The edit was rejected and had no effect.
   record Rejected(Refused refused) implements AttemptResult {

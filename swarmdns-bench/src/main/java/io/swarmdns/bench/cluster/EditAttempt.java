@@ -16,6 +16,7 @@ public final class EditAttempt {
   public static AttemptResult send(BenchAdminClient node, EditRequest request, long timeoutMillis)
       throws InterruptedException {
     long startNanos = System.nanoTime();
+    long index = -1;
     long committedNanos = -1;
     var stub = node.stub().withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS);
     try {
@@ -24,9 +25,10 @@ public final class EditAttempt {
         switch (next.getProgressCase()) {
           case COMMITTED -> {
             committedNanos = System.nanoTime() - startNanos;
+            index = next.getCommitted().getIndex();
             if (request.getWait() == Wait.COMMITTED) {
               call.cancel("known", null);
-              return new AttemptResult.Done(committedNanos, -1);
+              return new AttemptResult.Done(index, committedNanos, -1);
             }
           }
           case REFUSED -> {
@@ -37,7 +39,7 @@ public final class EditAttempt {
           }
           case LIVE -> {
             return next.getLive().getAllLive()
-                ? new AttemptResult.Done(committedNanos, System.nanoTime() - startNanos)
+                ? new AttemptResult.Done(index, committedNanos, System.nanoTime() - startNanos)
                 : new AttemptResult.Unknown(
                     "the change is not served by all nodes: " + next.getLive());
           }

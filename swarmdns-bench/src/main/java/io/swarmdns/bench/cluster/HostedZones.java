@@ -83,7 +83,10 @@ public record HostedZones(int count, int records) {
   }
 
   /// Changes the first host's address in each of the given zones, with many concurrent edits.
-  public void edit(BenchNode node, List<Integer> zones) throws IOException, InterruptedException {
+  ///
+  /// @return the log index of the last edit
+  public long edit(BenchNode node, List<Integer> zones) throws IOException, InterruptedException {
+    long lastIndex = 0;
     for (int from = 0; from < zones.size(); from += CONCURRENT_EDITS) {
       var edits = new ArrayList<Future<AttemptResult.Done>>();
       try (var writers = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -97,8 +100,10 @@ public record HostedZones(int count, int records) {
         if (edit.state() != Future.State.SUCCESS) {
           throw new IOException("changing a host's address failed", edit.exceptionNow());
         }
+        lastIndex = Math.max(lastIndex, edit.resultNow().index());
       }
     }
+    return lastIndex;
   }
 
   /// Writes all zone files into the directory.

@@ -36,7 +36,8 @@ public final class NodeEditWriters implements AutoCloseable {
     return number -> {
       var request = RecordEdits.address(origin, prefix + number % NAMES, first + number, wait);
       return switch (EditAttempt.send(admin, request, TIMEOUT_MILLIS)) {
-        case AttemptResult.Done(long committed, long live) -> wait == Wait.LIVE ? live : committed;
+        case AttemptResult.Done(_, long committed, long live) ->
+            wait == Wait.LIVE ? live : committed;
         case AttemptResult.Rejected(var refused) ->
             throw new IOException("the change was rejected: " + refused);
         case AttemptResult.Unknown(var why) ->
