@@ -53,7 +53,7 @@ await_voters() {
   local deadline=$((SECONDS + VOTERS_SECONDS_MAX))
   until [[ $(swarmctl status -o json 2> /dev/null) =~ \"any_node_may_fail\":\ *true ]]; do
     if [ $SECONDS -ge $deadline ]; then
-      echo "the cluster cannot tolerate the failure of every node yet; see swarmctl status" >&2
+      echo "the cluster does not tolerate the failure of a node yet; see swarmctl status" >&2
       return
     fi
     sleep 1

@@ -269,11 +269,9 @@ final class BackupRestoreCommands {
     private void warnOfStoppedChanges(CommandSession session) throws InterruptedException {
       var list = ShellCommand.of("swarmctl change list", restoredName());
       try {
+        var timed = new TimedChangeReader(session).affecting(restoredName(), _ -> true);
         long stopped =
-            new TimedChangeReader(session)
-                .affecting(restoredName(), _ -> true).stream()
-                    .filter(change -> change.getState() == TimedChangeInfo.State.STOPPED)
-                    .count();
+            timed.stream().filter(it -> it.getState() == TimedChangeInfo.State.STOPPED).count();
         if (stopped > 0) {
           session.warn(
               "the restored zone has %s; see %s"
