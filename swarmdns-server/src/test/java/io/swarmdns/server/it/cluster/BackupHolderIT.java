@@ -25,18 +25,23 @@ class BackupHolderIT {
   @Test
   void aNodeForwardsReadsButNoChangesToABackupNode(@TempDir Path home) throws Exception {
     try (var cluster = new TestCluster().inProcess()) {
-      var holder = cluster.found("n1");
-      var other = cluster.join(holder, "n2");
-      var backup = cluster.join(holder, "b", "--role", "backup");
-      other.ctl("group", "spread", "1", "--copies", "1").mustSucceed();
+      var first = cluster.found("n1");
+      var second = cluster.join(first, "n2");
+      var backup = cluster.join(first, "b", "--role", "backup");
+      cluster.awaitStable();
+      first.ctl("group", "spread", "1", "--copies", "1").mustSucceed();
+      cluster.await(
+          "one primary node and the backup node hold group 1",
+          () -> holdsWithBackupNode(first) || holdsWithBackupNode(second));
+      var holder = holdsWithBackupNode(first) ? first : second;
+      var other = holder.equals(first) ? second : first;
       other.ctl("grant", "update", "held.test", "--from", "127.0.0.0/8").mustSucceed();
       var file = home.resolve("held.test.zone");
       Files.writeString(
           file, "$TTL 60\n@ SOA ns.example. admin 1 60 60 600 60\n@ NS ns.example.\n");
       other.ctl("zone", "import", "held.test", file.toString(), "--yes").mustSucceed();
       cluster.awaitStable();
-      var groups = other.ctl("group", "list", "-o", "json").mustSucceed();
-      assertTrue(groups.contains("\"nodes\":[\"n1\",\"b\"]"), groups);
+      assertTrue(holdsWithBackupNode(holder));
 
       for (var label : List.of("one", "two", "three")) {
         other.ctl("record", "set", "held.test", label, "A", "192.0.2.1").mustSucceed();
@@ -53,6 +58,11 @@ class BackupHolderIT {
       assertFalse(change.text().contains("permission denied"), change.text());
       assertEquals(Rcode.SERVFAIL, update(other, "late"));
     }
+  }
+
+  private static boolean holdsWithBackupNode(TestNode node) {
+    var groups = node.ctl("group", "list", "-o", "json").mustSucceed();
+    return groups.contains("\"nodes\":[\"%s\",\"b\"]".formatted(node.name()));
   }
 
   private static int update(TestNode node, String label) throws IOException {
