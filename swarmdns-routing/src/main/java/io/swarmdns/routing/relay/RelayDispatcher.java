@@ -456,7 +456,7 @@ final class RelayDispatcher {
     } else if (newer != PheromoneRouter.NO_PEER) {
       query.keepFallback(reply);
       retryForNewer(query, newer, now);
-    } else if (peerTable.isLagging(from, query.group())) {
+    } else if (peerTable.isOutranked(from, query.group())) {
       query.keepFallback(reply); // A current holder may only be slow.
       query.attemptFailed();
       failIfAbandoned(query);

@@ -68,19 +68,22 @@ final class RelayPeerTable {
     return candidates.getOrDefault(group, NONE);
   }
 
-  /// Returns whether a linked peer serves a placement group, but another peer is more current.
-  boolean isLagging(RelayPeerState peerState, int group) {
-    for (int slot : candidates(group)) {
+  /// Returns whether another peer is more current in a placement group than this linked peer, which
+  /// therefore lags or is unconfirmed.
+  boolean isOutranked(RelayPeerState peerState, int group) {
+    int[] preferred = candidates(group);
+    for (int slot : preferred) {
       if (slot == peerState.slot()) {
         return false;
       }
     }
-    return peerState.slot() != PheromoneRouter.NO_PEER && peerState.groups().contains(group);
+    return peerState.slot() != PheromoneRouter.NO_PEER && preferred.length > 0;
   }
 
+  /// Returns the groups that a linked peer serves, but in which another peer is more current.
   Set<Integer> laggingGroups(RelayPeerState peerState) {
     return peerState.groups().stream()
-        .filter(group -> isLagging(peerState, group))
+        .filter(group -> isOutranked(peerState, group))
         .collect(Collectors.toSet());
   }
 

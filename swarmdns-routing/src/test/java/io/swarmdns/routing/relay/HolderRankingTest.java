@@ -146,6 +146,21 @@ class HolderRankingTest {
   @Test
   void aSlowCurrentHolderIsAwaitedAndASilentOneIsReplaced() {
     gossipLeaderless("near");
+    assertFarHolderIsAwaited();
+  }
+
+  /// A holder that has lost its leader answers again before gossip reports that it does.
+  @Test
+  void aSlowCurrentHolderIsAlsoPreferredToAnUnconfirmedOne() {
+    var address = DispatcherFixture.peer("").address();
+    fixture.dispatcher.peers(
+        List.of(
+            new RelayPeer("near", address, 4, Set.of(0), Set.of(GROUP), Set.of(GROUP)),
+            new RelayPeer("far", address, 4, Set.of(0, GROUP))));
+    assertFarHolderIsAwaited();
+  }
+
+  private void assertFarHolderIsAwaited() {
     var slow = fixture.relay();
     var silent = fixture.relay();
     fixture.advance(1_000);

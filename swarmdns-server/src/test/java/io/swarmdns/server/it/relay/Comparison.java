@@ -3,6 +3,7 @@ package io.swarmdns.server.it.relay;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,8 @@ final class Comparison {
   private record Exchange(
       Sample sample,
       CompletableFuture<Optional<String>> atHolder,
-      CompletableFuture<Optional<String>> atRelay) {}
+      CompletableFuture<Optional<String>> atRelay,
+      CompletableFuture<Duration> relayTime) {}
 
   private static final class Counts {
     int sent;
@@ -47,6 +49,7 @@ final class Comparison {
   private final Map<Series, Counts> series = new TreeMap<>(Comparator.comparing(Series::name));
   private final Counts total = new Counts();
   private final List<String> differentAnswers = new ArrayList<>();
+  private Duration longestRelayTime = Duration.ZERO;
 
   private Comparison() {}
 
@@ -55,7 +58,11 @@ final class Comparison {
       throws IOException {
     var exchanges = new ArrayList<Exchange>();
     for (var sample : samples) {
-      exchanges.add(new Exchange(sample, holder.send(sample.probe()), relay.send(sample.probe())));
+      var atHolder = holder.send(sample.probe());
+      long start = System.nanoTime();
+      var atRelay = relay.send(sample.probe());
+      var relayTime = atRelay.thenApply(_ -> Duration.ofNanos(System.nanoTime() - start));
+      exchanges.add(new Exchange(sample, atHolder, atRelay, relayTime));
       LockSupport.parkNanos(PROBE_INTERVAL.toNanos());
     }
     var comparison = new Comparison();
@@ -66,6 +73,7 @@ final class Comparison {
   private void add(Exchange exchange) {
     var atHolder = exchange.atHolder().join();
     var atRelay = exchange.atRelay().join();
+    longestRelayTime = Collections.max(List.of(longestRelayTime, exchange.relayTime().join()));
     var ofSeries = series.computeIfAbsent(exchange.sample().series(), _ -> new Counts());
     for (var counts : List.of(ofSeries, total)) {
       counts.sent++;
@@ -84,6 +92,10 @@ final class Comparison {
     return differentAnswers;
   }
 
+  Duration longestRelayTime() {
+    return longestRelayTime;
+  }
+
   /// Describes each series that the nodes have not served about equally often.
   List<String> differentRates() {
     return series.entrySet().stream()
@@ -94,6 +106,7 @@ final class Comparison {
 
   @Override
   public String toString() {
-    return total + "; " + differentAnswers.size() + " answers differ";
+    return "%s; %d answers differ; the relay needed up to %d ms"
+        .formatted(total, differentAnswers.size(), longestRelayTime.toMillis());
   }
 }

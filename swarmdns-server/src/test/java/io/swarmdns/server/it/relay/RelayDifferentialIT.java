@@ -56,9 +56,12 @@ class RelayDifferentialIT {
   /// The time that the relaying node has to adapt to a flood.
   private static final Duration FLOOD_ADAPTATION = Duration.ofSeconds(2);
 
-  /// A busy machine loses queries for a moment, whereas a defect loses them in every attempt. A
-  /// different answer is never excused.
+  /// A busy machine loses queries for a moment, whereas a defect loses them in every attempt.
   private static final int ATTEMPTS = 3;
+
+  /// If the holder is silent for this long, the relaying node accepts the answer of a lagging
+  /// follower (docs/routing.md, "Choosing a peer").
+  private static final Duration HOLDER_AWAITED = Duration.ofMillis(1_500);
 
   private static final int PROBES_PER_KIND = 30;
   private static final int PROBES_PER_TRANSPORT = 100;
@@ -243,10 +246,17 @@ class RelayDifferentialIT {
       cluster.await(
           "the follower is current",
           () -> export(nodes.follower, UPDATED).equals(export(nodes.holder, UPDATED)));
-      for (var peer : List.of(nodes.holder, nodes.follower)) {
-        String metric = "swarmdns_trail_open{node=\"" + peer.name() + "\"}";
-        cluster.await("the relay reaches " + peer.name(), () -> nodes.relay.metric(metric) == 1);
-      }
+      awaitLinkTo(nodes.holder);
+      awaitLinkTo(nodes.follower);
+    }
+
+    private void awaitLinkTo(TestNode peer) throws Exception {
+      String metric = "swarmdns_trail_open{node=\"" + peer.name() + "\"}";
+      cluster.await("the relay reaches " + peer.name(), () -> nodes.relay.metric(metric) == 1);
+    }
+
+    private boolean isFollowerLagging() {
+      return cutNodes.containsAll(List.of(nodes.follower, nodes.holder));
     }
 
     private AutoCloseable startFlood(Flood flood, Target target, long floodSeed)
@@ -270,9 +280,23 @@ class RelayDifferentialIT {
       check(() -> {
         var comparison = Comparison.of(samples, holder, relay);
         System.out.println(stepName + ": " + comparison);
-        comparison.differentAnswers().stream().limit(1).forEach(this::fail);
-        return comparison.differentRates();
+        var unserved = new ArrayList<>(comparison.differentRates());
+        comparison.differentAnswers().stream()
+            .findFirst()
+            .ifPresent(it -> unserved.addAll(judge(it, comparison.longestRelayTime())));
+        return unserved;
       });
+    }
+
+    /// Fails the run, unless a stall of the holder explains a different answer. In that case, it
+    /// returns the difference as a reason for another attempt.
+    private List<String> judge(String difference, Duration relayTime) {
+      var description = difference + "\nthe relay needed up to " + relayTime.toMillis() + " ms";
+      if (isFollowerLagging() && relayTime.compareTo(HOLDER_AWAITED) >= 0) {
+        return List.of(description);
+      }
+      fail(description);
+      return List.of();
     }
 
     /// Each kind of query is counted separately for the target, which a flood affects most.
@@ -329,14 +353,13 @@ class RelayDifferentialIT {
     private void compare(String subject, Request request) throws Exception {
       check(() -> {
         var atHolder = request.sendTo(nodes.holder);
+        long start = System.nanoTime();
         var atRelay = request.sendTo(nodes.relay);
+        var relayTime = Duration.ofNanos(System.nanoTime() - start);
         if (atHolder.isEmpty() || atRelay.isEmpty()) {
           return List.of(subject + " fails at the " + (atHolder.isEmpty() ? "holder" : "relay"));
         }
-        if (!atHolder.equals(atRelay)) {
-          fail(subject + " differs");
-        }
-        return List.of();
+        return atHolder.equals(atRelay) ? List.of() : judge(subject + " differs", relayTime);
       });
     }
 
@@ -355,12 +378,20 @@ class RelayDifferentialIT {
 
     /// Repeats an attempt that returns descriptions of unserved requests, up to [#ATTEMPTS] times.
     private void check(Callable<List<String>> attempt) throws Exception {
-      var unserved = attempt.call();
+      var unserved = whileLinked(attempt);
       for (int i = 1; i < ATTEMPTS && !unserved.isEmpty(); i++) {
         System.out.println(stepName + ": retrying after " + unserved);
-        unserved = attempt.call();
+        unserved = whileLinked(attempt);
       }
       unserved.forEach(this::fail);
+    }
+
+    /// After a stall, the relaying node uses the lagging follower until it has a new link.
+    private List<String> whileLinked(Callable<List<String>> attempt) throws Exception {
+      if (isFollowerLagging()) {
+        awaitLinkTo(nodes.holder);
+      }
+      return attempt.call();
     }
 
     private void fail(String difference) {
