@@ -23,6 +23,7 @@ public final class RecordingMachine implements LogStateMachine {
   private final List<String> violations = new ArrayList<>();
   private final AtomicBoolean inside = new AtomicBoolean();
   private volatile String poison = "";
+  private volatile boolean failsOnce;
   private volatile boolean isDiverged;
   private long lastIndex = -1;
   private int restores;
@@ -40,6 +41,9 @@ public final class RecordingMachine implements LogStateMachine {
       }
       String text = new String(entry, StandardCharsets.UTF_8);
       if (text.equals(poison)) {
+        if (failsOnce) {
+          poison = "";
+        }
         throw new IllegalStateException("poisoned by " + text);
       }
       lastIndex = index;
@@ -136,6 +140,13 @@ public final class RecordingMachine implements LogStateMachine {
 
   /// Makes `apply` throw an exception for the entry with this text.
   public void poison(String text) {
+    failsOnce = false;
+    poison = text;
+  }
+
+  /// Like [#poison], but the second attempt to apply the entry succeeds.
+  public void poisonOnce(String text) {
+    failsOnce = true;
     poison = text;
   }
 

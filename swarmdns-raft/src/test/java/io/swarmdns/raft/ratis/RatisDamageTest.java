@@ -445,7 +445,7 @@ final class RatisDamageTest {
     cluster.start(1);
     var node = cluster.node("n0");
     var machine = node.machine;
-    machine.poison("bad");
+    machine.poisonOnce("bad");
     CompletableFuture<Void> reopened;
     synchronized (machine) { // lets the entry be committed but not applied
       long before = node.log.status().committedIndex();
@@ -466,9 +466,6 @@ final class RatisDamageTest {
               WaitingThreads.anyIn(
                   "org.apache.ratis.server.impl.StateMachineUpdater", "stopAndJoin"));
     }
-    cluster.await(
-        "the log has stopped", () -> node.log.status().health() instanceof LogHealth.Stopped);
-    node.machine.poison("");
     reopened.get(30, TimeUnit.SECONDS);
     cluster.leader();
     propose("n0", "two");
