@@ -33,7 +33,7 @@ readonly TEST_PACKAGES=(
   "python3-protobuf /usr/lib/python3/dist-packages/google/protobuf"
   "protobuf-compiler-grpc /usr/bin/grpc_python_plugin"
   "libprotobuf-dev /usr/include/google/protobuf/descriptor.proto"
-  "chromium /usr/bin/chromium"
+  "chromium-headless-shell /usr/bin/chromium-headless-shell"
   "qemu-user qemu-x86_64"
   "jq jq"
   "iproute2 ip"

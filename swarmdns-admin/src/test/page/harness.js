@@ -117,7 +117,7 @@ export async function saved() {
 /** Saves a screenshot, and checks accessibility with axe-core in both the dark and the light colour scheme. */
 export async function look(name, at = page) {
   await at.screenshot({ path: `target/page/${name}.png` });
-  await at.evaluate(axe.source);
+  if (await at.evaluate(() => !globalThis.axe)) await at.evaluate(axe.source);
   // Only the colours differ between the schemes.
   const runOnly = { dark: ["color-contrast", "link-in-text-block"], light: undefined };
   for (const colorScheme of ["dark", "light"]) {

@@ -16,10 +16,13 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests the web page in Chromium against a cluster of three nodes. The user journeys are defined
 /// in swarmdns-admin, and their screenshots are saved in target/page.
 final class WebUiIT {
+  /// The same engine as the full browser, whose user interface would cost much CPU time.
+  private static final Program CHROMIUM =
+      new Program("chromium-headless-shell", "chromium-headless-shell");
 
   @Test
   void userJourneysPassInABrowser(@TempDir Path home) throws Exception {
-    new Program("chromium", "chromium").assumeInstalled();
+    CHROMIUM.assumeInstalled();
     new Program("npm", "npm").assumeInstalled();
     try (var cluster =
         new TestCluster(name -> name.equals("n3") ? "america" : "europe")
@@ -53,7 +56,7 @@ final class WebUiIT {
               "CLUSTER_KEY=" + manager.key(),
               "PROVIDER_PORT=" + provider,
               "VICTIM=" + nodes.getLast().pid(),
-              "CHROMIUM=" + new Program("chromium", "chromium").path(),
+              "CHROMIUM=" + CHROMIUM.path(),
               "node",
               "--test-reporter=spec",
               "../swarmdns-admin/src/test/page/journeys.js"));
