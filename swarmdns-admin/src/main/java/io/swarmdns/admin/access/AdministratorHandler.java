@@ -174,10 +174,9 @@ public record AdministratorHandler(AdminContext context, IssuerStore issuer) {
 
   private static RuntimeException unknownAdministrator(String name) {
     return Arguments.notFound(
-        "administrator "
-            + Arguments.printable(name)
-            + " not found; see swarmctl admin list. If the person was invited or uses OpenID"
-            + " Connect, revoke the session under Access on the web page");
+        Arguments.missingSetting(name, "administrator", "admin list")
+            + ". If the person was invited or uses OpenID Connect, revoke the session under"
+            + " Access on the web page");
   }
 
   private static boolean isLastOwner(Settings now, Setting admin) {

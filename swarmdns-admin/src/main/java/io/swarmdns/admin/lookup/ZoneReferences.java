@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -34,10 +35,8 @@ final class ZoneReferences {
   }
 
   ZoneReferences(ZoneVersion zone, Dependencies records) {
-    records.forEach(this::add);
-    var pending = PendingReference.in(zone.notes());
-    pending.forEach(it -> add(it.record()));
-    unsteadyNames = unsteadyNames(zone, pending);
+    forEachReference(zone, records, this::add);
+    unsteadyNames = unsteadyNames(zone, PendingReference.in(zone.notes()));
     serial = zone.serial();
   }
 
@@ -45,9 +44,15 @@ final class ZoneReferences {
   /// sorted tables of an instance.
   static List<DomainName> outsideTargets(ZoneVersion zone, Dependencies records) {
     var targets = new HashSet<DomainName>();
-    records.forEach(record -> targets.add(record.target()));
-    PendingReference.in(zone.notes()).forEach(it -> targets.add(it.record().target()));
+    forEachReference(zone, records, record -> targets.add(record.target()));
     return targets.stream().filter(name -> !name.isAtOrBelow(zone.origin())).toList();
+  }
+
+  /// Visits the references of the zone's records, and those that its timed changes will write.
+  private static void forEachReference(
+      ZoneVersion zone, Dependencies records, Consumer<RecordTarget> visitor) {
+    records.forEach(visitor);
+    PendingReference.in(zone.notes()).forEach(it -> visitor.accept(it.record()));
   }
 
   private static List<DomainName> unsteadyNames(ZoneVersion zone, List<PendingReference> pending) {

@@ -62,14 +62,13 @@ public final class Arguments {
   /// @param command the `swarmctl` command that lists such settings
   public static Setting existing(
       Settings now, SettingKey.Kind kind, String name, String noun, String command) {
-    return now.get(kind, name)
-        .orElseThrow(() ->
-            notFound(
-                noun
-                    + " "
-                    + printable(name)
-                    + " not found; see "
-                    + ShellCommand.of("swarmctl").withAll(List.of(command.split(" ", -1)))));
+    return now.get(kind, name).orElseThrow(() -> notFound(missingSetting(name, noun, command)));
+  }
+
+  /// Returns the error message of [#existing].
+  public static String missingSetting(String name, String noun, String command) {
+    var listing = ShellCommand.of("swarmctl").withAll(List.of(command.split(" ", -1)));
+    return noun + " " + printable(name) + " not found; see " + listing;
   }
 
   /// Fails with FAILED_PRECONDITION unless the DNSSEC policy exists. An empty name is the default.
