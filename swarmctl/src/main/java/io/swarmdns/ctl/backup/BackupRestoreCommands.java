@@ -26,7 +26,6 @@ import io.swarmdns.proto.ArchivedStream;
 import io.swarmdns.proto.BackupPoint;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.OpenedKey;
-import io.swarmdns.proto.TimedChangeInfo;
 import io.swarmdns.system.Plural;
 import io.swarmdns.system.ShellCommand;
 import java.io.IOException;
@@ -256,30 +255,7 @@ final class BackupRestoreCommands {
         return ExitCode.FAILED;
       }
       steering.commit(session);
-      var code =
-          new EditRunner(session, edit, text.name()).afterConfirmation().run(plan.toImport());
-      if (code == ExitCode.DONE && plan.plan().summary().getZoneIsNew()) {
-        warnOfStoppedChanges(session);
-      }
-      return code;
-    }
-
-    /// The commit of a new zone does not name the timed changes that it has stopped. The zone is
-    /// restored by now, so a failure to list them does not fail the command.
-    private void warnOfStoppedChanges(CommandSession session) throws InterruptedException {
-      var list = ShellCommand.of("swarmctl change list", restoredName());
-      try {
-        var timed = new TimedChangeReader(session).affecting(restoredName(), _ -> true);
-        long stopped =
-            timed.stream().filter(it -> it.getState() == TimedChangeInfo.State.STOPPED).count();
-        if (stopped > 0) {
-          session.warn(
-              "the restored zone has %s; see %s"
-                  .formatted(Plural.of(stopped, "stopped timed change"), list));
-        }
-      } catch (CommandFailure _) {
-        session.note("the zone's timed changes were not checked; see " + list);
-      }
+      return new EditRunner(session, edit, text.name()).afterConfirmation().run(plan.toImport());
     }
 
     private void explainReplacement(CommandSession session) throws InterruptedException {

@@ -55,7 +55,8 @@ public record TimedWarnings(ZoneVersion zone, NameHash hasher) {
     return warnings;
   }
 
-  private TextProblem stopped(TimedChange part) {
+  /// Returns the warning about a timed change that the request has stopped.
+  public TextProblem stopped(TimedChange part) {
     return about(
             part,
             "timed change %s has stopped: %s".formatted(part.id(), part.header().getStopReason()))

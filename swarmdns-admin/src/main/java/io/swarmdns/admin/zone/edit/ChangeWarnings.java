@@ -112,6 +112,8 @@ public record ChangeWarnings(
       }
       if (input != Input.ZONE_FILE) {
         warnings.addAll(ofEdit(zone, doomed.keySet()));
+      } else if (zone.kind() != PlannedZone.Kind.INHERITED) {
+        warnings.addAll(steps.ofReturnedChanges(zone));
       }
     }
     findings.limits().forEach(limit -> ofFirst.add(Diagnostics.remark("not-checked", limit)));

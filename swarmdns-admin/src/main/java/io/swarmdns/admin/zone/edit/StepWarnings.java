@@ -33,6 +33,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Finds the warnings about the future steps of timed changes that a request affects. Blocks; not
 /// thread-safe.
@@ -109,6 +111,26 @@ public record StepWarnings(StoredNames stored, PlannedZones plan, Predicate<Zone
                 .anyMatch(it -> it.owner().equals(rrset.owner()) && it.type() == rrset.type()))
         .findFirst()
         .map(rrset -> new TimedChange(change.header(), List.of(rrset)));
+  }
+
+  /// Returns the warnings about the timed changes that a restore brings back as stopped ones.
+  List<TextProblem> ofReturnedChanges(PlannedZone zone) {
+    var after = zone.version(Side.AFTER).orElse(null);
+    if (after == null || !isReadable.test(zone.id())) {
+      return List.of();
+    }
+    var notesBefore = zone.version(Side.BEFORE).map(ZoneVersion::notes).orElse(ZoneNotes.NONE);
+    var stoppedBefore =
+        stoppedChanges(notesBefore).map(TimedChange::id).collect(Collectors.toSet());
+    return stoppedChanges(after.notes())
+        .filter(change -> !stoppedBefore.contains(change.id()))
+        .limit(LISTED_MAX)
+        .map(new TimedWarnings(after, stored.context().state().hasher())::stopped)
+        .toList();
+  }
+
+  private static Stream<TimedChange> stoppedChanges(ZoneNotes notes) {
+    return TimedNotes.changes(notes).stream().filter(TimedChange::isStopped);
   }
 
   /// Returns the warnings about new references that will stop a revert in another zone.

@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.DClass;
@@ -96,7 +97,7 @@ class TimedChangesIT {
   }
 
   @Test
-  void theRestoreOfADeletedZoneReportsTheChangesThatItStops() throws Exception {
+  void aRestoreReportsTheChangesThatItStops() throws Exception {
     try (var cluster = new TestCluster().inProcess()) {
       var node = cluster.found("n1");
       var owner = new Operator(node, home);
@@ -114,7 +115,13 @@ class TimedChangesIT {
           "backup restore --zone timed.test --yes --until %s --key %s --server %s --identity %s"
               .formatted(saved, home.resolve("owner.key"), node.control(), editor);
       var output = Swarmctl.run(List.of(restore.split(" "))).mustSucceed();
-      assertTrue(output.contains("the restored zone has 1 stopped timed change"), output);
+      assertTrue(output.contains("has stopped: the zone was restored by editor"), output);
+
+      var advice = Pattern.compile("swarmctl (change confirm \\S+ \\w+)").matcher(output);
+      assertTrue(advice.find(), output);
+      owner.run(advice.group(1));
+      output = Swarmctl.run(List.of(restore.split(" "))).mustSucceed();
+      assertTrue(output.contains("has stopped: a restore has brought it back"), output);
     }
   }
 
