@@ -37,6 +37,11 @@ record LogDirectory(Path root, UUID group) {
     return current().resolve("raft-meta.conf");
   }
 
+  /// Returns the file in which Ratis stores the initial members, until it applies a configuration.
+  Path initialMembers() {
+    return current().resolve("raft-meta.bootstrap");
+  }
+
   /// Returns the [HardState] file, which is also the fallback if the [#meta] file is corrupt.
   Path hardState() {
     return log().resolve("raft-meta.copy");

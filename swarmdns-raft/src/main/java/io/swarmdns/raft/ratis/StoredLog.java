@@ -3,6 +3,7 @@ package io.swarmdns.raft.ratis;
 import io.swarmdns.raft.log.LogHealth;
 import io.swarmdns.raft.log.LogStateMachine;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Optional;
 
 /// The state of a log's files when a [RatisSession] starts.
@@ -34,6 +35,9 @@ record StoredLog(
     if (mode != StartMode.EXISTING_LOG) {
       return new StoredLog(mode, directory, snapshots, LogValidator.Result.NONE, Optional.empty());
     }
+    // Ratis does not start if a full disk has left this file empty. The node also relies on a
+    // reopened log having members only if it has a configuration entry.
+    Files.deleteIfExists(directory.initialMembers());
     var diskFull = DiskSpaceCheck.checkFull(directory.storage(), DiskSpaceCheck.OPEN_BYTES);
     var validator = new LogValidator(directory, snapshots);
     var validation =

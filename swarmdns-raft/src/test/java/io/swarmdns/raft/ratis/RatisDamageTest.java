@@ -283,6 +283,19 @@ final class RatisDamageTest {
     assertEquals(3, cluster.log("n1").members().size());
   }
 
+  /// A full disk can leave both files empty.
+  @Test
+  void anEmptyFileOfInitialMembersIsIgnored() throws Exception {
+    cluster.start(1);
+    cluster.propose("one");
+    cluster.stop("n0");
+    Files.write(cluster.directory("n0").configuration(), new byte[0]);
+    Files.write(cluster.directory("n0").initialMembers(), new byte[0]);
+    cluster.restart("n0");
+    cluster.propose("two");
+    assertEquals(List.of("one", "two"), cluster.machine("n0").texts());
+  }
+
   /// The corrupt membership file can still be parsed, but lists a node that does not exist.
   @Test
   void aFlippedBitInTheConfigurationIsDetected() throws Exception {
