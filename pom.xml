@@ -45,12 +45,12 @@
     <maven.compiler.release>25</maven.compiler.release>
 
     <archunit.version>1.5.1</archunit.version>
-    <awssdk.version>2.61.7</awssdk.version>
+    <awssdk.version>2.61.10</awssdk.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <commonmark.version>0.33.0</commonmark.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <errorprone.version>2.54.0</errorprone.version>
-    <fastcsv.version>4.4.0</fastcsv.version>
+    <fastcsv.version>4.4.1</fastcsv.version>
     <grpc.version>1.86.0</grpc.version>
     <gson.version>2.15.0</gson.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -65,13 +65,13 @@
     <netty.version>4.2.22.Final</netty.version>
     <nullaway.version>0.14.4</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
-    <pitest.version>1.30.2</pitest.version>
+    <pitest.version>1.31.0</pitest.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
     <pcollections.version>5.0.0</pcollections.version>
     <protobuf.version>4.37.1</protobuf.version>
     <acme4j.version>4.0.0</acme4j.version>
-    <nimbus.version>10.11.1</nimbus.version>
-    <ratis.version>3.3.0</ratis.version>
+    <nimbus.version>10.11.2</nimbus.version>
+    <ratis.version>3.3.1</ratis.version>
     <reactor.version>3.9.1</reactor.version>
     <s3mock.version>5.2.3</s3mock.version>
     <s3proxy.version>4.1.0</s3proxy.version>
@@ -88,8 +88,7 @@
     <!-- Replaces test.jit in modules whose tests need neither fast ciphers nor escape analysis. -->
     <test.jit.baseline>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m</test.jit.baseline>
     <test.jvm.flags>-Xms512m -Xmx2g -XX:+UseSerialGC -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:-UsePerfData ${test.jit} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dswarmdns.shared-jvm=true -Dswarmdns.final-wait-millis=2000 -Dswarmdns.wan-heartbeat-millis=600</test.jvm.flags>
-    <!-- The number of parallel JVMs for tests that mostly wait. A value above 1 requires Maven itself to run
-         on JDK 25, as in scripts/test, because Surefire then loads the test classes to distribute them. -->
+    <!-- The number of parallel JVMs for tests that mostly wait. -->
     <waiting.forks>1</waiting.forks>
     <!-- Whether Jazzer instruments the code. Only scripts/dev fuzz enables this, because instrumentation
          takes seconds and slows down all later tests in the JVM. -->
@@ -424,8 +423,8 @@
       <plugins>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-toolchains-plugin</artifactId>
-          <version>3.3.0</version>
+          <artifactId>maven-enforcer-plugin</artifactId>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -445,19 +444,17 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <!-- Version 3.16 recompiles a module if its dependencies change from jars to directories. The
-               concurrent jobs of scripts/test then delete each other's classes. -->
-          <version>3.14.1</version>
+          <version>3.16.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -526,15 +523,22 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <inherited>false</inherited>
         <executions>
           <execution>
             <goals>
-              <goal>select-jdk-toolchain</goal>
+              <goal>enforce</goal>
             </goals>
             <configuration>
-              <version>[25,)</version>
-              <discoverToolchains>true</discoverToolchains>
+              <rules>
+                <requireJavaVersion>
+                  <version>25</version>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                </requireMavenVersion>
+              </rules>
             </configuration>
           </execution>
         </executions>
@@ -600,8 +604,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>flatten-maven-plugin</artifactId>
-            <!-- Later versions need Maven 3.9, and Debian 12 has 3.8. -->
-            <version>1.8.0</version>
+            <version>1.10.2</version>
             <executions>
               <execution>
                 <phase>verify</phase>
@@ -630,20 +633,6 @@
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:UnusedVariable:ERROR -Xep:InlineMeSuggester:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:ThreadPriorityCheck:OFF -Xep:LabelledBreakTarget:OFF -Xep:OperatorPrecedence:OFF -Xep:UnnamedVariable:OFF -Xep:ArrayRecordComponent:OFF -Xep:MissingSummary:OFF -Xep:InvalidParam:OFF -Xep:EffectivelyPrivate:OFF -Xep:IfChainToSwitch:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:ASTHelpersSuggestions:OFF -Xep:AutoValueSubclassLeaked:OFF -Xep:DirectInvocationOnMock:OFF -Xep:DoNotMock:OFF -Xep:FloatingPointAssertionWithinEpsilon:OFF -Xep:FloggerArgumentToString:OFF -Xep:ForOverride:OFF -Xep:FutureTransformAsync:OFF -Xep:JUnit3TestNotRun:OFF -Xep:JodaPlusMinusLong:OFF -Xep:JodaToSelf:OFF -Xep:LiteProtoToString:OFF -Xep:PrivateSecurityContractProtoAccess:OFF -Xep:RxReturnValueIgnored:OFF -Xep:TruthIncompatibleType:OFF</arg>
-                <!-- The compiler normally runs inside Maven, which gets the same options from
-                     .mvn/jvm.config. The options below apply if Maven runs on an older Java version and forks
-                     javac. -->
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-                <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>

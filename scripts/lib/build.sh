@@ -21,6 +21,11 @@ readonly MAVEN_JVM_OPTIONS="-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=25
 
 maven() { MAVEN_OPTS="$MAVEN_JVM_OPTIONS ${MAVEN_OPTS:-}" mvn -B "$@"; }
 
+# Compiles only the sources that are newer than their classes; track_changes deletes other outdated classes.
+# By default, Maven recompiles a module whenever its dependencies change between jars and directories, so that
+# the concurrent jobs of scripts/test would delete each other's classes.
+quick_maven() { maven -Dquick -Dmaven.compiler.useIncrementalCompilation=false "$@"; }
+
 # Prints the Maven modules in dependency order.
 modules() { sed -n 's|.*<module>\(.*\)</module>.*|\1|p' pom.xml; }
 
@@ -42,16 +47,15 @@ recompile_alone() {
   local before options=()
   before=$(declarations "$@")
   [[ $* == */src/test/* ]] || options+=(-Dmaven.test.skip=true)
-  [ -n "$before" ] && maven -q -Dquick -Dmaven.compiler.useIncrementalCompilation=false "${options[@]}" \
+  [ -n "$before" ] && quick_maven -q "${options[@]}" \
     -pl "$(printf '%s\n' "${@%%/*}" | sort -u | paste -sd,)" -am test-compile > $BUILD_LOG 2>&1 &&
     [ "$before" = "$(declarations "$@")" ]
 }
 
-# Prepares an incremental build. After any edit, Maven recompiles the whole module and all its dependents, but
-# it misses an edit that an earlier build of fewer modules has compiled. This function therefore compiles a
-# file separately if only method bodies changed, and deletes the dependent classes after any other edit.
+# Prepares an incremental build. Compiles the edited files separately if only method bodies changed. After
+# any other edit, deletes all classes that may depend on it.
 track_changes() {
-  local all=() edited=() deleted=() structural='' module stale=''
+  local all=() edited=() deleted=() structural='' module stale='' stale_tests=''
   mkdir -p $QUICK
   mapfile -t all < <(modules)
   find "${all[@]/%//src}" -name '*.java' | sort > $BUILD_STAMP.new
@@ -62,7 +66,9 @@ track_changes() {
     if [ -n "$structural${deleted[*]}" ] || { [ "${#edited[@]}" -gt 0 ] && ! recompile_alone "${edited[@]}"; }; then
       for module in "${all[@]}"; do
         [[ -z $structural && " ${edited[*]} ${deleted[*]}" != *" $module/src/main/"* ]] || stale=1
-        [ -z "$stale" ] || rm -rf "$module/$QUICK"/{classes,test-classes}
+        [[ " ${edited[*]} ${deleted[*]}" != *" $module/src/test/"* ]] || stale_tests=1
+        [ -z "$stale" ] || rm -rf "$module/$QUICK/classes"
+        [ -z "$stale$stale_tests" ] || rm -rf "$module/$QUICK/test-classes"
       done
     fi
   fi
@@ -73,7 +79,7 @@ track_changes() {
 build() {
   require_build_tools
   track_changes
-  if ! maven -T 2 -Dquick "$@" 2>&1 | tee $BUILD_LOG | show_progress >&2; then
+  if ! quick_maven -T 2 "$@" 2>&1 | tee $BUILD_LOG | show_progress >&2; then
     grep -E '^\[ERROR\]' $BUILD_LOG | head -n 20 >&2
     echo "the build failed; the full log is in $BUILD_LOG" >&2
     return 1
@@ -136,7 +142,7 @@ run_tests() {
   fi
   require_build_tools
   track_changes
-  maven -Dquick -pl "$module" -am test -Dtest="$tests" -Dsurefire.failIfNoSpecifiedTests=false "$@" 2>&1 |
+  quick_maven -pl "$module" -am test -Dtest="$tests" -Dsurefire.failIfNoSpecifiedTests=false "$@" 2>&1 |
     tee $output | sed -un '/T E S T S\|ERROR/,${/Reactor Summary/,/BUILD /!p}' || return 1
   if ! grep -q 'Tests run: [1-9]' $output; then
     echo "no test matches $class$method" >&2

@@ -37,7 +37,6 @@ readonly TEST_PACKAGES=(
   "qemu-user qemu-x86_64"
   "jq jq"
   "iproute2 ip"
-  "npm npm"
   "openssl openssl"
   "shellcheck shellcheck"
 )
@@ -84,7 +83,7 @@ require_packages() {
   return 1
 }
 
-install_page_tools() { ! has_command npm || (cd swarmdns-admin && npm ci --silent --no-audit --no-fund); }
+require_page_tools() { require_node && (cd swarmdns-admin && npm ci --loglevel error --no-audit --no-fund > /dev/null); }
 
 require_test_tools() { require_packages "${TEST_PACKAGES[@]}"; }
 
@@ -94,6 +93,7 @@ require_opentofu() { require_conda_packages opentofu opentofu=1.11 terraform-pro
 require_ci_tools() {
   require_packages "${TEST_PACKAGES[@]}" "${DEPLOYMENT_PACKAGES[@]}"
   require_conda_packages actionlint actionlint
+  require_page_tools
   require_opentofu
   require_kubernetes
 }

@@ -1,9 +1,11 @@
-# Finds or installs the JDK, Maven and Debian packages. Sourced by the other scripts.
+# Finds or installs the JDK, Maven, Node.js, and packages of Debian and conda-forge. Sourced by the other scripts.
 # shellcheck shell=bash
 
 readonly JDK_MIN=25
 readonly JDK_PACKAGE=openjdk-$JDK_MIN-jdk-headless
-readonly MAVEN_VERSION=3.10.3
+readonly MAVEN_MIN=3.10
+readonly MAVEN_VERSION=3.10.3 # the version to download
+readonly NODE_MIN=26
 readonly APT_LOCK_SECONDS_MAX=600
 
 # The directory for tools that are not installed as system packages.
@@ -171,21 +173,57 @@ require_jdk() {
   export JAVA_HOME
 }
 
-# Puts mvn on PATH, after installing Maven if necessary.
+# is_at_least VERSION MINIMUM
+is_at_least() { printf '%s\n' "$2" "$1" | sort --version-sort --check=quiet; }
+
+has_maven() { is_at_least "$(mvn --version 2> /dev/null | sed -n 's/.*Apache Maven \([0-9.]*\).*/\1/p')" $MAVEN_MIN; }
+
+# Puts mvn on PATH, after downloading Maven if necessary. The Debian packages are too old.
 require_maven() {
   local url=$APACHE_ARCHIVE/maven/maven-3/$MAVEN_VERSION/binaries/apache-maven-$MAVEN_VERSION-bin.tar.gz
-  export PATH=$PATH:$TOOL_CACHE/maven/bin
-  has_command mvn || install_packages maven
-  if ! has_command mvn; then
-    echo "installing Apache Maven $MAVEN_VERSION in $TOOL_CACHE/maven" >&2
-    if ! require_downloader || ! install_archive "$url" "$url.sha512" sha512sum "$TOOL_CACHE/maven"; then
-      echo "Maven could not be installed. Put Maven 3.8 or newer on PATH: https://maven.apache.org/download.cgi" >&2
-      exit 1
-    fi
+  ! has_maven || return 0
+  export PATH=$TOOL_CACHE/maven/bin:$PATH
+  ! has_maven || return 0
+  echo "installing Apache Maven $MAVEN_VERSION in $TOOL_CACHE/maven" >&2
+  if ! require_downloader || ! install_archive "$url" "$url.sha512" sha512sum "$TOOL_CACHE/maven"; then
+    echo "Maven could not be installed. Put Maven $MAVEN_MIN or newer on PATH: https://maven.apache.org/download.cgi" >&2
+    exit 1
   fi
+  hash -r # the shell may have remembered the location of an older Maven
 }
 
 require_build_tools() {
   require_jdk
   require_maven
+}
+
+# require_conda_packages NAME PACKAGE...: installs conda-forge packages in $TOOL_CACHE/NAME if necessary, and
+# puts their programs on PATH.
+require_conda_packages() {
+  local prefix=$TOOL_CACHE/$1 conda output
+  shift
+  mkdir -p "$TOOL_CACHE"
+  (
+    flock 9
+    [ "$(cat "$prefix/packages" 2> /dev/null)" != "$*" ] || exit 0
+    if ! conda=$(command -v micromamba || command -v conda); then
+      echo "micromamba or conda is required to install $*; see https://mamba.readthedocs.io" >&2
+      exit 1
+    fi
+    echo "installing $* from conda-forge in $prefix" >&2
+    rm -rf "$prefix"
+    if ! output=$("$conda" create -q -y -p "$prefix" --override-channels -c conda-forge "$@" 2>&1); then
+      printf '%s failed:\n%s\n' "${conda##*/}" "$(tail -n 10 <<< "$output")" >&2
+      exit 1
+    fi
+    echo "$*" > "$prefix/packages"
+  ) 9> "$prefix.lock" || return 1
+  export PATH=$prefix/bin:$PATH
+}
+
+# Puts node and npm on PATH, after installing them if necessary. The Debian packages are too old.
+require_node() {
+  if ! has_command npm || ! is_at_least "$(node --version)" v$NODE_MIN; then
+    require_conda_packages nodejs nodejs=$NODE_MIN
+  fi
 }

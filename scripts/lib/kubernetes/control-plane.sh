@@ -6,30 +6,6 @@ readonly KUBERNETES_VERSION=1.34 # later versions reject cgroup v1
 readonly SERVICE_NETWORK=10.96.0 # a /24 network; the first address belongs to the API server
 readonly API_START_SECONDS_MAX=180
 
-# require_conda_packages NAME PACKAGE...: installs conda-forge packages in $TOOL_CACHE/NAME if necessary, and
-# puts their programs on PATH.
-require_conda_packages() {
-  local prefix=$TOOL_CACHE/$1 conda output
-  shift
-  mkdir -p "$TOOL_CACHE"
-  (
-    flock 9
-    [ "$(cat "$prefix/packages" 2> /dev/null)" != "$*" ] || exit 0
-    if ! conda=$(command -v micromamba || command -v conda); then
-      echo "micromamba or conda is required to install $*; see https://mamba.readthedocs.io" >&2
-      exit 1
-    fi
-    echo "installing $* from conda-forge in $prefix" >&2
-    rm -rf "$prefix"
-    if ! output=$("$conda" create -q -y -p "$prefix" --override-channels -c conda-forge "$@" 2>&1); then
-      printf '%s failed:\n%s\n' "${conda##*/}" "$(tail -n 10 <<< "$output")" >&2
-      exit 1
-    fi
-    echo "$*" > "$prefix/packages"
-  ) 9> "$prefix.lock" || return 1
-  export PATH=$prefix/bin:$PATH
-}
-
 # Puts helm, kubectl, etcd, kubelet and kube-* on PATH, after installing them if necessary.
 require_kubernetes() {
   require_command openssl && require_command curl && require_conda_packages kubernetes \

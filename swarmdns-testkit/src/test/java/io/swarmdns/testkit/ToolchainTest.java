@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs `scripts/lib/toolchain.sh` with a `PATH` that has neither Java nor Maven nor a package
@@ -33,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 final class ToolchainTest {
   private static final String UTILITIES =
-      "bash cp curl gzip id mkdir mktemp mv readlink rm sed grep sha256sum sha512sum sleep tail tar uname";
+      "bash cp curl gzip id mkdir mktemp mv readlink rm sed grep sha256sum sha512sum sleep sort tail tar uname";
   private static final String JDK = "/releases/jdk.tar.gz";
   private static final String MAVEN =
       "/maven/maven-3/3.10.3/binaries/apache-maven-3.10.3-bin.tar.gz";
@@ -51,7 +52,7 @@ final class ToolchainTest {
       Files.createSymbolicLink(bin.resolve(name), Path.of(new Program(name, name).path()));
     }
     jdk("jdk", 25);
-    script("maven/bin/mvn", "");
+    maven("maven", "3.10.3");
     publish("jdk", JDK, ".sha256.txt", "SHA-256", "  jdk.tar.gz\n");
     publish("maven", MAVEN, ".sha512", "SHA-512", "");
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -79,6 +80,16 @@ final class ToolchainTest {
     requests.clear();
     assertEquals(tools, setUp().mustSucceed());
     assertEquals(List.of(), requests);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3.8.7, false", "3.9.16, false", "3.10.0, true", "4.0.0-rc-5, true"})
+  void anInstalledMavenIsUsedOnlyIfItIsNewEnough(String version, boolean used) throws Exception {
+    maven(".", version);
+    var expected = used ? home.resolve("bin/mvn") : cache("maven/bin/mvn");
+    var output = setUp().mustSucceed();
+    assertTrue(output.endsWith(" " + expected + "\n"), output);
+    assertEquals(!used, requests.contains(MAVEN));
   }
 
   @Test
@@ -197,6 +208,10 @@ final class ToolchainTest {
     script(directory + "/bin/javac", "");
     Files.writeString(
         home.resolve(directory).resolve("release"), "JAVA_VERSION=\"" + version + ".0.1\"\n");
+  }
+
+  private void maven(String directory, String version) throws IOException {
+    script(directory + "/bin/mvn", "echo 'Apache Maven " + version + "'; echo 'Java version: 25'");
   }
 
   private void script(String name, String commands) throws IOException {

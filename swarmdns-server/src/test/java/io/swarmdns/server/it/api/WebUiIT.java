@@ -1,5 +1,7 @@
 package io.swarmdns.server.it.api;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -20,10 +22,17 @@ final class WebUiIT {
   private static final Program CHROMIUM =
       new Program("chromium-headless-shell", "chromium-headless-shell");
 
+  private static final Program NODE = new Program("node", "conda-forge", "nodejs");
+  private static final int NODE_VERSION_MIN = 26;
+
   @Test
   void userJourneysPassInABrowser(@TempDir Path home) throws Exception {
     CHROMIUM.assumeInstalled();
-    new Program("npm", "npm").assumeInstalled();
+    NODE.assumeInstalled();
+    var version = NODE.run(home, List.of("--version")).mustSucceed();
+    assumeTrue(
+        Integer.parseInt(version.substring(1, version.indexOf('.'))) >= NODE_VERSION_MIN,
+        "Node.js is too old: " + version);
     try (var cluster =
         new TestCluster(name -> name.equals("n3") ? "america" : "europe")
             .withFastFailover()
