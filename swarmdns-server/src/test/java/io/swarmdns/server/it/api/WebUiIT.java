@@ -1,9 +1,8 @@
 package io.swarmdns.server.it.api;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.swarmdns.server.it.ApiClient;
 import io.swarmdns.server.it.TestCluster;
