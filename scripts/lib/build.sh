@@ -71,6 +71,8 @@ track_changes() {
         [ -z "$stale$stale_tests" ] || rm -rf "$module/$QUICK/test-classes"
       done
     fi
+  else # any existing classes come from unknown sources
+    rm -rf ./*/$QUICK/{classes,test-classes}
   fi
   mv $BUILD_STAMP.new $BUILD_STAMP
 }

@@ -12,7 +12,7 @@ readonly APT_LOCK_SECONDS_MAX=600
 readonly TOOL_CACHE=${SWARM_TOOL_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/swarmdns}
 # The SWARM_* variables select a download mirror, or a different directory of installed JDKs.
 readonly ADOPTIUM_API=${SWARM_ADOPTIUM_API:-https://api.adoptium.net}
-readonly APACHE_ARCHIVE=${SWARM_APACHE_ARCHIVE:-https://archive.apache.org/dist}
+readonly APACHE_MIRROR=${SWARM_APACHE_ARCHIVE:-}
 readonly SYSTEM_JDKS=${SWARM_SYSTEM_JDKS:-/usr/lib/jvm}
 
 has_command() { command -v "$1" > /dev/null; }
@@ -178,13 +178,23 @@ is_at_least() { printf '%s\n' "$2" "$1" | sort --version-sort --check=quiet; }
 
 has_maven() { is_at_least "$(mvn --version 2> /dev/null | sed -n 's/.*Apache Maven \([0-9.]*\).*/\1/p')" $MAVEN_MIN; }
 
+# The default is Maven Central, which the build must be able to reach anyway.
+maven_download_directory() {
+  if [ -n "$APACHE_MIRROR" ]; then
+    echo "$APACHE_MIRROR/maven/maven-3/$MAVEN_VERSION/binaries"
+  else
+    echo "https://repo.maven.apache.org/maven2/org/apache/maven/apache-maven/$MAVEN_VERSION"
+  fi
+}
+
 # Puts mvn on PATH, after downloading Maven if necessary. The Debian packages are too old.
 require_maven() {
-  local url=$APACHE_ARCHIVE/maven/maven-3/$MAVEN_VERSION/binaries/apache-maven-$MAVEN_VERSION-bin.tar.gz
+  local url
   ! has_maven || return 0
   export PATH=$TOOL_CACHE/maven/bin:$PATH
   ! has_maven || return 0
   echo "installing Apache Maven $MAVEN_VERSION in $TOOL_CACHE/maven" >&2
+  url=$(maven_download_directory)/apache-maven-$MAVEN_VERSION-bin.tar.gz
   if ! require_downloader || ! install_archive "$url" "$url.sha512" sha512sum "$TOOL_CACHE/maven"; then
     echo "Maven could not be installed. Put Maven $MAVEN_MIN or newer on PATH: https://maven.apache.org/download.cgi" >&2
     exit 1
