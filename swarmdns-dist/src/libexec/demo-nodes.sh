@@ -96,13 +96,26 @@ transfers:
 YAML
 }
 
+# Prints the command line of a process. While the launcher replaces itself with the JVM, Linux briefly reports an
+# empty command line, as it does permanently for a zombie.
+command_line() {
+  local line
+  for _ in {1..20}; do
+    line=$(tr '\0' ' ' < "/proc/$1/cmdline") || return 1
+    if [ -n "$line" ] || grep -q '^State:.*zombie' "/proc/$1/status"; then
+      break
+    fi
+    sleep 0.05
+  done
+  printf '%s\n' "$line"
+}
+
 # Prints a node's PID, or fails if the node is not running. Checks the command line in case the PID was
 # reused.
 running() {
   local pid
   pid=$(cat "$(home "$1")/pid" 2> /dev/null) || return 1
-  { tr '\0' ' ' < "/proc/$pid/cmdline"; } 2> /dev/null |
-    grep -qF " run --config $(home "$1")/swarmdns.yaml" || return 1
+  [[ $(command_line "$pid" 2> /dev/null) == *" run --config $(home "$1")/swarmdns.yaml"* ]] || return 1
   printf '%s\n' "$pid"
 }
 
