@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.swarmdns.testkit.peer.Program;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -20,5 +22,30 @@ final class SwarmScriptTest {
 
     assertEquals(1, result.code(), result.text());
     assertTrue(result.text().contains("docker compose up"), result.text());
+  }
+
+  /// The process repeats the launcher's `exec`, during which its command line is empty.
+  @Test
+  void aNodeCountsAsRunningWhileItExecutesAnotherProgram(@TempDir Path run) throws Exception {
+    var script =
+        """
+        RUN=$1 INSTALL=unused
+        . swarmdns-dist/src/libexec/demo-nodes.sh
+        mkdir "$RUN/n1"
+        echo 'sleep 0.005; exec sh "$0" "$@"' > "$RUN/launcher"
+        sh "$RUN/launcher" run --config "$RUN/n1/swarmdns.yaml" &
+        echo $! > "$RUN/n1/pid"
+        until [ -n "$(running 1)" ]; do sleep 0.01; done
+        for _ in {1..300}; do running 1 > /dev/null || echo 'exited too early'; done
+        kill $!
+        wait
+        running 1 || echo exited
+        """;
+
+    var result =
+        new Program("bash", "bash")
+            .run(Path.of(".."), List.of("-c", script, "bash", run.toString()));
+
+    assertEquals("exited\n", result.mustSucceed());
   }
 }
