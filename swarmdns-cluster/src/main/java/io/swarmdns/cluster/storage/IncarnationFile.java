@@ -17,9 +17,9 @@ import org.slf4j.LoggerFactory;
 /// incarnation is part of the peer ID, because a node that has lost its log must not vote under its
 /// former ID.
 ///
-/// The number is written to a file before the log is created. The log also contains the number, and
-/// takes precedence if the file is damaged or missing. A node that reuses the name of a removed
-/// node starts above every number that the removed node can have used.
+/// The number is written to a file before the log is first opened. The log also contains the
+/// number, and takes precedence if the file is damaged or missing. A node that reuses the name of a
+/// removed node starts above every number that the removed node can have used.
 ///
 /// @param log the directory of the group's log, which may not exist
 public record IncarnationFile(Path file, Path log, UUID group) {
@@ -53,7 +53,7 @@ public record IncarnationFile(Path file, Path log, UUID group) {
     try {
       if (!Files.exists(file) || !PrivateFiles.read(file).strip().equals(number + "")) {
         LOG.warn("{} is missing or damaged; restoring its content from the replicated log", file);
-        PrivateFiles.write(file, number + "\n");
+        write(number);
       }
     } catch (IOException e) {
       LOG.warn(ProblemMarkers.RECURRING, "cannot write {}: {}", file, ExceptionText.of(e));
@@ -95,8 +95,17 @@ public record IncarnationFile(Path file, Path log, UUID group) {
 
   /// Starts a new incarnation that is higher than both the current incarnation and `used`.
   int nextAbove(int used) throws IOException {
-    int next = Math.max(read(), used) + 1;
-    PrivateFiles.write(file, next + "\n");
+    int next = firstUnusedAbove(used);
+    write(next);
     return next;
+  }
+
+  /// Returns the number that [#nextAbove] would store.
+  int firstUnusedAbove(int used) throws IOException {
+    return Math.max(read(), used) + 1;
+  }
+
+  void write(int number) throws IOException {
+    PrivateFiles.write(file, number + "\n");
   }
 }

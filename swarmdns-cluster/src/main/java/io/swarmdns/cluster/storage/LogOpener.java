@@ -127,10 +127,7 @@ public final class LogOpener {
     }
     return switch (statePolicy) {
       case KEEP -> rejoin();
-      case DISCARD -> {
-        peerId = nextPeerId();
-        yield RatisLog.join(logOptions(), machine);
-      }
+      case DISCARD -> join();
     };
   }
 
@@ -164,10 +161,22 @@ public final class LogOpener {
   }
 
   private RatisLog createOrJoin() throws IOException {
+    return location.startMode() == LogLocation.StartMode.JOIN ? join() : create();
+  }
+
+  /// The incarnation is stored after the log, because an incarnation without a log means that the
+  /// log has been lost.
+  private RatisLog create() throws IOException {
+    int first = incarnation.firstUnusedAbove(incarnationFloor());
+    peerId = PeerIds.of(name, first);
+    RatisLog.create(logOptions());
+    incarnation.write(first);
+    return RatisLog.restart(logOptions(), machine);
+  }
+
+  private RatisLog join() throws IOException {
     peerId = nextPeerId();
-    return location.startMode() != LogLocation.StartMode.JOIN
-        ? RatisLog.create(logOptions(), machine)
-        : RatisLog.join(logOptions(), machine);
+    return RatisLog.join(logOptions(), machine);
   }
 
   private void requirePeers(LogLostException lost) throws IOException {
@@ -217,12 +226,12 @@ public final class LogOpener {
   }
 
   private String nextPeerId() throws IOException {
-    return PeerIds.of(
-        name,
-        incarnation.nextAbove(
-            Math.max(
-                highestUsed,
-                IncarnationFile.floor(admission.predecessors(), location.assignment()))));
+    return PeerIds.of(name, incarnation.nextAbove(incarnationFloor()));
+  }
+
+  private int incarnationFloor() {
+    return Math.max(
+        highestUsed, IncarnationFile.floor(admission.predecessors(), location.assignment()));
   }
 
   private RatisLogOptions logOptions() {

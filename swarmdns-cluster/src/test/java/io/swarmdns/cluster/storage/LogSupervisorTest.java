@@ -4,10 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.cluster.node.ClusterFounder;
-import io.swarmdns.peer.channel.PortBinder;
-import io.swarmdns.peer.identity.Admission;
-import io.swarmdns.peer.identity.ClusterTrust;
 import io.swarmdns.peer.identity.HostPort;
 import io.swarmdns.raft.log.LogHealth;
 import io.swarmdns.raft.log.LogRole;
@@ -15,7 +11,6 @@ import io.swarmdns.raft.log.LogSnapshot;
 import io.swarmdns.raft.log.LogStateMachine;
 import io.swarmdns.raft.log.ReplaceableLog;
 import io.swarmdns.raft.ratis.RatisLog;
-import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.time.Poll;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,7 +18,6 @@ import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -57,7 +51,7 @@ class LogSupervisorTest {
 
   /// A state machine that fails once to apply the `POISON` entry. The `before` action runs just
   /// before that failure, so that a test can corrupt the log.
-  private static final class Machine implements LogStateMachine {
+  static final class Machine implements LogStateMachine {
     final List<String> applied = new CopyOnWriteArrayList<>();
     final AtomicInteger clears = new AtomicInteger();
     volatile boolean poisoned = true;
@@ -107,36 +101,9 @@ class LogSupervisorTest {
   }
 
   private ReplaceableLog open(List<HostPort> seeds) throws Exception {
-    files = new ClusterFiles(directory.resolve("data"));
-    Files.createDirectories(files.dataDirectory());
-    ClusterFounder.found(
-        files, "n1", directory.resolve("root.key"), directory.resolve("admin.pem"));
-    var identity = files.identity().load();
-    var options =
-        new ClusterOptions(
-            "127.0.0.1",
-            new PortBinder("127.0.0.1"),
-            FreePort.choose() - 2,
-            "eu",
-            "",
-            false,
-            seeds,
-            files.adminSocket(),
-            List.of(),
-            false,
-            1 << 20,
-            Optional.empty(),
-            Optional.empty(),
-            "test");
-    var admission = Admission.read(files.identity().path());
-    var way =
-        new LogOpener(
-            LogLocation.ofRootGroup(files, options, admission, identity.subject().cluster()),
-            options,
-            new ClusterTrust(identity, _ -> false, InstantSource.system()),
-            admission,
-            "n1",
-            machine);
+    var founder = new FoundingNode(directory, seeds);
+    files = founder.files;
+    var way = founder.opener(machine);
     RatisLog log = way.open();
     opener = way;
     var currentLog = new ReplaceableLog(log);

@@ -3,7 +3,6 @@ package io.swarmdns.raft.ratis;
 import io.swarmdns.raft.log.CommittedEntries;
 import io.swarmdns.raft.log.LogHealth;
 import io.swarmdns.raft.log.LogListener;
-import io.swarmdns.raft.log.LogMember;
 import io.swarmdns.raft.log.LogRole;
 import io.swarmdns.raft.log.LogStateMachine;
 import io.swarmdns.raft.log.LogStatus;
@@ -48,53 +47,54 @@ public final class RatisLog implements ReplicatedLog {
   private volatile LogSession session;
   private volatile boolean closed;
 
-  private RatisLog(
-      RatisLogOptions options,
-      LogStateMachine machine,
-      List<LogMember> initial,
-      StoredLog.StartMode mode)
+  private RatisLog(RatisLogOptions options, LogStateMachine machine, StoredLog.StartMode mode)
       throws IOException {
-    boolean fresh = mode != StoredLog.StartMode.EXISTING_LOG;
     this.options = options;
     this.machine = machine;
     this.directory = new LogDirectory(options.directory(), options.group());
-    if (fresh && directory.exists()) {
-      throw new IOException(
-          "a replicated log already exists in "
-              + directory.log()
-              + ": restart that log, or move it elsewhere");
-    }
-    if (!fresh && !directory.exists()) {
+    if (mode != StoredLog.StartMode.EXISTING_LOG) {
+      requireNoLog(directory);
+    } else if (!directory.exists()) {
       throw new LogLostException(directory.log(), "it does not exist");
     }
     Files.createDirectories(directory.storage());
     this.events = new LogEvents(options.peerId());
     this.leadership = new LeadershipTracker(events);
     try {
-      this.session = open(initial, mode);
+      this.session = open(mode);
     } catch (IOException | RuntimeException e) {
       events.close();
       throw e;
     }
   }
 
-  private LogSession open(List<LogMember> initial, StoredLog.StartMode mode) throws IOException {
-    return options.isStandalone()
-        ? StandaloneSession.open(options, machine, leadership)
-        : RatisSession.open(options, machine, initial, leadership, mode);
+  private static void requireNoLog(LogDirectory directory) throws IOException {
+    if (directory.exists()) {
+      throw new IOException(
+          "a replicated log already exists in "
+              + directory.log()
+              + ": restart that log, or move it elsewhere");
+    }
   }
 
-  /// Creates a log with this node as its only voter. The directory must not contain a log.
-  public static RatisLog create(RatisLogOptions options, LogStateMachine machine)
-      throws IOException {
-    return new RatisLog(options, machine, List.of(options.self()), StoredLog.StartMode.EMPTY);
+  private LogSession open(StoredLog.StartMode mode) throws IOException {
+    return options.isStandalone()
+        ? StandaloneSession.open(options, machine, leadership)
+        : RatisSession.open(options, machine, leadership, mode);
+  }
+
+  /// Atomically creates a log with this node as its only voter; open it with [#restart]. The
+  /// directory must not contain a log.
+  public static void create(RatisLogOptions options) throws IOException {
+    requireNoLog(new LogDirectory(options.directory(), options.group()));
+    NewLog.create(options);
   }
 
   /// Opens an empty log, and leaves this node waiting for a leader to add it as a member. The
   /// directory must not contain a log. Until the node is added, the status has no members and the
   /// state machine is not called. The replicated state then replaces any existing state.
   public static RatisLog join(RatisLogOptions options, LogStateMachine machine) throws IOException {
-    return new RatisLog(options, machine, List.of(), StoredLog.StartMode.EMPTY);
+    return new RatisLog(options, machine, StoredLog.StartMode.EMPTY);
   }
 
   /// Like [#join], for a node that lost its log and has a new peer ID. The state machine keeps its
@@ -102,7 +102,7 @@ public final class RatisLog implements ReplicatedLog {
   /// contain a log.
   public static RatisLog rejoin(RatisLogOptions options, LogStateMachine machine)
       throws IOException {
-    return new RatisLog(options, machine, List.of(), StoredLog.StartMode.STATE_ONLY);
+    return new RatisLog(options, machine, StoredLog.StartMode.STATE_ONLY);
   }
 
   /// Restores the state machine from the newest intact snapshot of a log that was moved aside.
@@ -128,7 +128,7 @@ public final class RatisLog implements ReplicatedLog {
   /// @throws LogLostException if the log is missing or cannot be repaired safely
   public static RatisLog restart(RatisLogOptions options, LogStateMachine machine)
       throws IOException {
-    return new RatisLog(options, machine, List.of(), StoredLog.StartMode.EXISTING_LOG);
+    return new RatisLog(options, machine, StoredLog.StartMode.EXISTING_LOG);
   }
 
   /// Returns whether the directory contains a log. An existing log must be opened with [#restart].
@@ -165,7 +165,7 @@ public final class RatisLog implements ReplicatedLog {
     session.close();
     var mode =
         directory.exists() ? StoredLog.StartMode.EXISTING_LOG : StoredLog.StartMode.STATE_ONLY;
-    session = open(List.of(), mode);
+    session = open(mode);
     var health = session.health();
     events.publish(listener -> listener.healthChanged(health));
   }

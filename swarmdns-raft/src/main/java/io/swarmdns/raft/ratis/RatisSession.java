@@ -99,17 +99,14 @@ final class RatisSession
 
   /// Validates the log and starts Ratis on it. If the disk is too full, only replays the log, and
   /// returns a session that is already stopped.
-  ///
-  /// @param initial the initial members if this node creates the group; otherwise empty
   static RatisSession open(
       RatisLogOptions options,
       LogStateMachine machine,
-      List<LogMember> initial,
       LeadershipTracker leadership,
       StoredLog.StartMode mode)
       throws IOException {
     var stored = StoredLog.inspect(options, mode);
-    var session = new RatisSession(options, machine, leadership, stored, initial);
+    var session = new RatisSession(options, machine, leadership, stored);
     if (stored.diskFull().isPresent()) {
       session.connections.close();
       LogReplay.untilDefect(machine, stored.directory(), stored.snapshots(), stored.validation())
@@ -124,8 +121,7 @@ final class RatisSession
       RatisLogOptions options,
       LogStateMachine machine,
       LeadershipTracker leadership,
-      StoredLog stored,
-      List<LogMember> initial)
+      StoredLog stored)
       throws IOException {
     var found = stored.validation();
     var full = stored.diskFull();
@@ -152,14 +148,14 @@ final class RatisSession
     this.engine =
         full.isPresent()
             ? null
-            : new RatisEngine(options, newServer(initial, new LostLogTail(found.lostTail())));
+            : new RatisEngine(options, newServer(new LostLogTail(found.lostTail())));
     this.timer =
         Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name(options.peerId() + "-log-watch").factory());
     this.poller = new AdaptivePoller(timer, POLL_INTERVALS);
   }
 
-  private RaftServer newServer(List<LogMember> initial, LostLogTail lostTail) throws IOException {
+  private RaftServer newServer(LostLogTail lostTail) throws IOException {
     var transport =
         new RaftTransport(
             options,
@@ -175,7 +171,6 @@ final class RatisSession
           .setProperties(new RatisSettings(options).server(directory.storage()))
           .setParameters(transport.parameters())
           .setStateMachineRegistry(this::stateMachine)
-          .setGroup(initial.isEmpty() ? null : RatisPeers.group(options.group(), initial))
           .build();
     } catch (IOException | RuntimeException e) {
       transport.close();

@@ -176,7 +176,8 @@ final class SnapshotStore implements StateMachineStorage {
     }
   }
 
-  private static void sync(Path path) throws IOException {
+  /// Syncs a file or a directory to disk.
+  static void sync(Path path) throws IOException {
     try (var channel = FileChannel.open(path, StandardOpenOption.READ)) {
       channel.force(true);
     }

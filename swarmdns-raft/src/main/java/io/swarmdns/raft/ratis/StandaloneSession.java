@@ -51,7 +51,6 @@ import org.slf4j.LoggerFactory;
 /// A single thread writes, syncs and applies entries. The thread exits when idle.
 final class StandaloneSession implements LogSession {
   private static final int SEGMENT_BYTES = 16 << 20;
-  private static final long FIRST_TERM = 1;
   private static final Logger LOG = LoggerFactory.getLogger(StandaloneSession.class);
 
   private static final int READ_ATTEMPTS_MAX = 10;
@@ -90,7 +89,7 @@ final class StandaloneSession implements LogSession {
     var directory = new LogDirectory(options.directory(), options.group());
     SnapshotCleanup.deleteLeftovers(directory);
     if (!directory.exists()) {
-      create(directory, self);
+      NewLog.create(options);
     }
     var snapshots = new SnapshotStore(directory);
     var found = new LogValidator(directory, snapshots).validate(options.peerId());
@@ -99,18 +98,6 @@ final class StandaloneSession implements LogSession {
         new StandaloneSession(options, self, machine, directory, leadership, snapshots, found);
     halted.ifPresentOrElse(session::stop, () -> leadership.gained(session.term));
     return session;
-  }
-
-  /// Creates a log. As in Ratis, its first entry is a configuration entry.
-  private static void create(LogDirectory directory, LogMember self) throws IOException {
-    Files.createDirectories(directory.current());
-    var members = RatisRecovery.entry(FIRST_TERM, 0, self);
-    try (var first = new SegmentFileWriter(directory.current(), 0)) {
-      first.append(members);
-      first.sync();
-    }
-    MetaFile.replace(directory.configuration(), members.toByteArray());
-    MetaFile.write(directory.meta(), FIRST_TERM);
   }
 
   private StandaloneSession(

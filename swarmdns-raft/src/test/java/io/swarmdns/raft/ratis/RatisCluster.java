@@ -141,7 +141,8 @@ final class RatisCluster implements LogCluster, AutoCloseable {
   void create(String id) throws Exception {
     var options = options(id);
     var machine = new RecordingMachine();
-    nodes.put(id, new Node(options, RatisLog.create(options, machine), machine));
+    RatisLog.create(options);
+    nodes.put(id, new Node(options, RatisLog.restart(options, machine), machine));
   }
 
   /// Commits a membership change through the current leader.

@@ -499,11 +499,12 @@ final class RatisDamageTest {
             options.keys(),
             options.trust(),
             options.access());
+    RatisLog.create(taken);
     // A log that fails to close would block for a minute.
     assertTimeout(
         Duration.ofSeconds(40),
         () ->
-            assertThrows(IOException.class, () -> RatisLog.create(taken, new RecordingMachine())));
+            assertThrows(IOException.class, () -> RatisLog.restart(taken, new RecordingMachine())));
     propose("n0", "still here");
   }
 

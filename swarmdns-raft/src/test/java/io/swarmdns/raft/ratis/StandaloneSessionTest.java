@@ -43,7 +43,8 @@ final class StandaloneSessionTest {
   @BeforeEach
   void create() throws Exception {
     options = options(0);
-    log = RatisLog.create(options, machine);
+    RatisLog.create(options);
+    log = RatisLog.restart(options, machine);
   }
 
   private RatisLogOptions options(int port) throws Exception {

@@ -1,0 +1,83 @@
+package io.swarmdns.cluster.storage;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.swarmdns.cluster.storage.LogSupervisorTest.Machine;
+import io.swarmdns.raft.log.LogRole;
+import io.swarmdns.system.FileTrees;
+import io.swarmdns.testkit.time.Poll;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Interrupts the first start of a cluster's first node at each step of the log's creation.
+@Tag("slow")
+final class LogOpenerTest {
+  @TempDir Path directory;
+  private FoundingNode node;
+  private LogLocation location;
+
+  @BeforeEach
+  void foundTheCluster() throws Exception {
+    node = new FoundingNode(directory, List.of());
+    location = node.opener(new Machine()).location();
+  }
+
+  @Test
+  void aCreationThatStoppedBeforeTheLogWasCompleteIsRepeated() throws Exception {
+    var log = location.directory().resolve("raft/" + location.id());
+    var obstacle = Files.createFile(Files.createDirectories(log).resolve("current"));
+    assertTheStartFails();
+    Files.delete(obstacle);
+    assertTheNextStartCommits();
+  }
+
+  @Test
+  void aLogWithoutTheIncarnationFileIsContinued() throws Exception {
+    node.opener(new Machine()).open().close();
+    Files.delete(location.incarnationFile());
+    assertTheNextStartCommits();
+  }
+
+  @Test
+  void aLogThatHasNeverHadALeaderIsContinued() throws Exception {
+    try (var _ = new ServerSocket(location.port(), 1, InetAddress.ofLiteral("127.0.0.1"))) {
+      assertTheStartFails();
+    }
+    assertTheNextStartCommits();
+  }
+
+  @Test
+  void aLostLogIsNotCreatedAgain() throws Exception {
+    assertTheNextStartCommits();
+    FileTrees.delete(location.directory());
+    var message = assertTheStartFails().getMessage();
+    assertTrue(message.contains("No other node is known to have the log"), message);
+  }
+
+  private IOException assertTheStartFails() throws Exception {
+    var opener = node.opener(new Machine());
+    return assertThrows(IOException.class, () -> opener.open().close());
+  }
+
+  private void assertTheNextStartCommits() throws Exception {
+    var machine = new Machine();
+    try (var log = node.opener(machine).open()) {
+      Poll.until("the node is the leader", () -> log.status().role() == LogRole.LEADER);
+      log.propose("one".getBytes(UTF_8)).get(90, TimeUnit.SECONDS);
+    }
+    assertEquals(List.of("one"), machine.applied);
+    assertEquals(1, IncarnationFile.readFile(location.incarnationFile()));
+  }
+}
