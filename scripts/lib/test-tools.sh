@@ -83,8 +83,6 @@ require_packages() {
   return 1
 }
 
-require_page_tools() { require_node && (cd swarmdns-admin && npm ci --loglevel error --no-audit --no-fund > /dev/null); }
-
 require_test_tools() { require_packages "${TEST_PACKAGES[@]}"; }
 
 # Puts tofu on PATH. The class OpenTofu finds the provider in the same environment.

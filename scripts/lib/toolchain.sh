@@ -202,9 +202,12 @@ require_maven() {
   hash -r # the shell may have remembered the location of an older Maven
 }
 
+# Checks the tools once in each script, because asking Maven for its version starts a JVM.
 require_build_tools() {
+  [ -z "${has_build_tools:-}" ] || return 0
   require_jdk
   require_maven
+  has_build_tools=1
 }
 
 # require_conda_packages NAME PACKAGE...: installs conda-forge packages in $TOOL_CACHE/NAME if necessary, and
@@ -236,4 +239,12 @@ require_node() {
   if ! has_command npm || ! is_at_least "$(node --version)" v$NODE_MIN; then
     require_conda_packages nodejs nodejs=$NODE_MIN
   fi
+}
+
+# Installs Node.js, and the npm packages that check the web page.
+require_page_tools() {
+  require_node && (
+    cd swarmdns-admin
+    npm ls --silent > /dev/null || npm ci --loglevel error --no-audit --no-fund > /dev/null
+  )
 }

@@ -21,17 +21,10 @@ final class WebUiIT {
   private static final Program CHROMIUM =
       new Program("chromium-headless-shell", "chromium-headless-shell");
 
-  private static final Program NODE = new Program("node", "conda-forge", "nodejs");
-  private static final int NODE_VERSION_MIN = 26;
-
   @Test
   void userJourneysPassInABrowser(@TempDir Path home) throws Exception {
     CHROMIUM.assumeInstalled();
-    NODE.assumeInstalled();
-    var version = NODE.run(home, List.of("--version")).mustSucceed();
-    assumeTrue(
-        Integer.parseInt(version.substring(1, version.indexOf('.'))) >= NODE_VERSION_MIN,
-        "Node.js is too old: " + version);
+    var node = installPageTools();
     try (var cluster =
         new TestCluster(name -> name.equals("n3") ? "america" : "europe")
             .withFastFailover()
@@ -55,7 +48,6 @@ final class WebUiIT {
           .mustSucceed();
       var manager = ApiClient.of(cluster, first, "setup", "--level", "owner", "--manage-cluster");
       var link = first.ctl("web").mustSucceed().strip();
-      api.run(Path.of("."), "sh", "-c", "npm ls --silent || npm ci --no-audit --no-fund");
       System.out.println(
           api.run(
               Path.of("."),
@@ -65,11 +57,19 @@ final class WebUiIT {
               "PROVIDER_PORT=" + provider,
               "VICTIM=" + nodes.getLast().pid(),
               "CHROMIUM=" + CHROMIUM.path(),
-              "node",
+              node,
               "--test-reporter=spec",
               "../swarmdns-admin/src/test/page/journeys.js"));
       assertTrue(first.answers("www.example.org.", "192.0.2.80"));
       assertFalse(nodes.getLast().isAlive());
     }
+  }
+
+  /// Returns the path of Node.js. Skips the test if the tools cannot be installed.
+  private static String installPageTools() throws Exception {
+    var commands = ". scripts/lib/toolchain.sh && require_page_tools && command -v node";
+    var installed = new Program("bash", "bash").run(Path.of(".."), List.of("-c", commands));
+    assumeTrue(installed.code() == 0, installed.text());
+    return installed.text().lines().toList().getLast();
   }
 }
