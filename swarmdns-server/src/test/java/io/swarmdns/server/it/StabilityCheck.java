@@ -5,6 +5,7 @@ import io.grpc.StatusRuntimeException;
 import io.swarmdns.peer.channel.LocalControlServer;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.GroupInfo;
+import io.swarmdns.proto.GroupNode;
 import io.swarmdns.proto.ListGroupsRequest;
 import io.swarmdns.proto.NodeStatus;
 import io.swarmdns.proto.Phase;
@@ -46,9 +47,10 @@ final class StabilityCheck implements AutoCloseable {
         var status = admin(node).getStatus(StatusRequest.getDefaultInstance());
         checkLog(status, firstOfCluster.computeIfAbsent(status.getSwarm(), _ -> status));
         checkMembers(status);
-        for (var group :
-            admin(node).listGroups(ListGroupsRequest.getDefaultInstance()).getGroupsList()) {
+        var placement = admin(node).listGroups(ListGroupsRequest.getDefaultInstance());
+        for (var group : placement.getGroupsList()) {
           checkGroup(status, group);
+          checkCopies(status, group, placement.getCopies());
         }
         for (var job : status.getJobsList()) {
           require(
@@ -104,6 +106,24 @@ final class StabilityCheck implements AutoCloseable {
     int wanted = Math.min(largestOdd, status.getWantedVoters());
     require(voters >= wanted, "%s has %d of %d voters".formatted(subject, voters, wanted));
     require(group.getFounded(), subject + " is not founded");
+  }
+
+  /// A group that was placed before all nodes were available gets its other copies later.
+  private void checkCopies(SwarmStatus status, GroupInfo group, int wanted) {
+    var holders = group.getNodesList().stream().map(GroupNode::getNode).toList();
+    int copies = 0;
+    int possible = 0;
+    for (var member : status.getNodesList()) {
+      var name = member.getMetadata().getName();
+      if (member.getRole() == Role.PRIMARY) {
+        copies += holders.contains(name) ? 1 : 0;
+        possible += running.containsKey(name) && !member.getDraining() ? 1 : 0;
+      }
+    }
+    require(
+        copies >= Math.min(wanted, possible),
+        "at %s, group %d has %d of %d copies"
+            .formatted(status.getAskedNode(), group.getGroup(), copies, wanted));
   }
 
   private static boolean mayVote(SwarmStatus status, String name) {

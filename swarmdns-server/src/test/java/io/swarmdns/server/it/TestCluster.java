@@ -168,7 +168,8 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /// Waits until all running nodes are ready, agree on a leader, see each other in gossip, have all
-  /// possible voters in every placement group, and have no job that is due or in progress.
+  /// possible copies and voters in every placement group, and have no job that is due or in
+  /// progress.
   public void awaitStable() {
     try (var check = new StabilityCheck(all.stream().filter(TestNode::isStarted).toList())) {
       Poll.until(

@@ -136,7 +136,6 @@ class PlacementIT {
       var owner = new Operator(first, home);
       owner.run("group spread 1 --copies 2", "each placement group has one voter");
       owner.run("zone create moved.test --ns ns.example.net. --group 1");
-      cluster.await("both nodes are holders", () -> holders(first, 1).equals(Set.of("n1", "n2")));
       cluster.awaitStable();
       for (var node : oldHolders) {
         Files.createFile(marker(node));
