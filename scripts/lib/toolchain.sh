@@ -244,7 +244,7 @@ require_node() {
 # Installs Node.js, and the npm packages that check the web page.
 require_page_tools() {
   require_node && (
-    cd swarmdns-admin
+    cd swarmdns-admin || exit
     npm ls --silent > /dev/null || npm ci --loglevel error --no-audit --no-fund > /dev/null
   )
 }

@@ -62,7 +62,7 @@ final class LogOpenerTest {
   void aLostLogIsNotCreatedAgain() throws Exception {
     assertTheNextStartCommits();
     FileTrees.delete(location.directory());
-    var message = assertTheStartFails().getMessage();
+    var message = assertTheStartFails().toString();
     assertTrue(message.contains("No other node is known to have the log"), message);
   }
 
