@@ -8,6 +8,9 @@ import picocli.CommandLine.ParentCommand;
 /// A subcommand of `scripts/bench`. Its `call` method returns the exit code.
 @Command(mixinStandardHelpOptions = true)
 public abstract class BenchCommand implements Callable<Integer> {
+  /// The exit code of a test that was skipped completely, and must not look as if it had passed.
+  protected static final int NOT_RUN = 1;
+
   @ParentCommand
   @SuppressWarnings("NullAway.Init")
   public // set by picocli

@@ -82,7 +82,7 @@ public final class ElectionsSoak extends ClusterBenchCommand {
   @Override
   public Integer call() throws Exception {
     if (isSkipped(NetworkNamespaces.missingPrerequisite())) {
-      return 0;
+      return NOT_RUN;
     }
     // Each run has its own directory, so that the next run does not delete the logs.
     Path directory = bench.freshDirectory("elections-" + ProcessHandle.current().pid());

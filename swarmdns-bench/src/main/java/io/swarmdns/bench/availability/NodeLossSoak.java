@@ -61,7 +61,7 @@ public final class NodeLossSoak extends ClusterBenchCommand {
   @Override
   public Integer call() throws Exception {
     if (isSkipped(NetworkNamespaces.missingPrerequisite())) {
-      return 0;
+      return NOT_RUN;
     }
     // Each run has its own directory, so that the next run does not delete the logs.
     Path directory = bench.freshDirectory("node-loss-" + ProcessHandle.current().pid());

@@ -14,18 +14,19 @@ import picocli.CommandLine.Command;
 public final class AnycastSoak extends ClusterBenchCommand {
   @Override
   public Integer call() throws Exception {
-    if (!isSkipped(NetworkNamespaces.missingPrerequisite())) {
-      try (var _ = GracefulShutdown.install();
-          var network = NetworkNamespaces.create(AnycastRouters.UPSTREAM);
-          var routers =
-              new AnycastRouters(
-                  network,
-                  bench.home().install().resolve("config/anycast"),
-                  bench.freshDirectory("bird"))) {
-        routers.start();
-        new AnycastRun(network, routers, ports(), bench.freshDirectory("anycast"))
-            .run(FaultsSoak.lightweight(program()));
-      }
+    if (isSkipped(NetworkNamespaces.missingPrerequisite())) {
+      return NOT_RUN;
+    }
+    try (var _ = GracefulShutdown.install();
+        var network = NetworkNamespaces.create(AnycastRouters.UPSTREAM);
+        var routers =
+            new AnycastRouters(
+                network,
+                bench.home().install().resolve("config/anycast"),
+                bench.freshDirectory("bird"))) {
+      routers.start();
+      new AnycastRun(network, routers, ports(), bench.freshDirectory("anycast"))
+          .run(FaultsSoak.lightweight(program()));
     }
     return 0;
   }

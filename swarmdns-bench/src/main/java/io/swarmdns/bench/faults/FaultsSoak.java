@@ -108,7 +108,7 @@ public final class FaultsSoak extends ClusterBenchCommand {
           spec.commandLine(), "--kinds copies requires --groups 2 or more");
     }
     if (isSkipped(NetworkNamespaces.missingPrerequisite().or(PowerCut::missingPrerequisite))) {
-      return 0;
+      return NOT_RUN;
     }
     System.out.printf(
         "injecting %d faults into a cluster of %d nodes and"

@@ -98,7 +98,7 @@ public final class PartitionsSoak extends ClusterBenchCommand {
   @Override
   public Integer call() throws Exception {
     if (isSkipped(NetworkNamespaces.missingPrerequisite())) {
-      return 0;
+      return NOT_RUN;
     }
     try (var network = NetworkNamespaces.create(NODES)) {
       if (!EnumSet.of(Case.REGIONS).containsAll(cases)) {

@@ -34,7 +34,7 @@ public final class UpgradeSoak extends ClusterBenchCommand {
   @Override
   public Integer call() throws Exception {
     if (isSkipped(NetworkNamespaces.missingPrerequisite().or(PowerCut::missingPrerequisite))) {
-      return 0;
+      return NOT_RUN;
     }
     var old = NodeLauncher.installed(bench.unpack(from, "upgrade-from"));
     try (var _ = GracefulShutdown.install();

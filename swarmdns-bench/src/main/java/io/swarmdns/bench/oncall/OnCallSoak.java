@@ -37,7 +37,7 @@ public final class OnCallSoak extends BenchCommand {
   @Override
   public Integer call() throws Exception {
     if (isSkipped(MonitoredCluster.missingPrerequisite())) {
-      return 0;
+      return NOT_RUN;
     }
     Path home = FaultsSoak.resetDirectory(bench, "oncall");
     Path install = bench.home().install();

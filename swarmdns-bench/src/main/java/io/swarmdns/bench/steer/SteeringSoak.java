@@ -106,13 +106,14 @@ public final class SteeringSoak extends ClusterBenchCommand {
   public Integer call() throws Exception {
     if (isScale) {
       new DrainScale(this).run();
-      if (!isSkipped(SteeringScale.missingPrerequisite())) {
-        new SteeringScale(this).run();
+      if (isSkipped(SteeringScale.missingPrerequisite())) {
+        return NOT_RUN;
       }
+      new SteeringScale(this).run();
       return 0;
     }
     if (isSkipped(NetworkNamespaces.missingPrerequisite())) {
-      return 0;
+      return NOT_RUN;
     }
     try (var network = NetworkNamespaces.create(NODES + TARGETS);
         var cluster = network.createCluster(lightweightProgram(), homes(network))) {
