@@ -65,11 +65,16 @@ final class WebUiIT {
     }
   }
 
-  /// Returns the path of Node.js. Skips the test if the tools cannot be installed.
+  /// Returns the path of Node.js. Skips the test if Node.js cannot be installed.
   private static String installPageTools() throws Exception {
-    var commands = ". scripts/lib/toolchain.sh && require_page_tools && command -v node";
-    var installed = new Program("bash", "bash").run(Path.of(".."), List.of("-c", commands));
-    assumeTrue(installed.code() == 0, installed.text());
-    return installed.text().lines().toList().getLast();
+    var node = runToolchain("require_node");
+    assumeTrue(node.code() == 0, node.text());
+    var output = runToolchain("require_page_tools && command -v node").mustSucceed();
+    return output.lines().toList().getLast();
+  }
+
+  private static Program.Result runToolchain(String commands) throws Exception {
+    return new Program("bash", "bash")
+        .run(Path.of(".."), List.of("-c", ". scripts/lib/toolchain.sh && " + commands));
   }
 }
