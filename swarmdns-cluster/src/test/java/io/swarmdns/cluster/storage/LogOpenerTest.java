@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.cluster.storage.FoundingNode.LogKind;
 import io.swarmdns.cluster.storage.LogSupervisorTest.Machine;
 import io.swarmdns.raft.log.LogRole;
 import io.swarmdns.system.FileTrees;
@@ -16,26 +17,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/// Interrupts the first start of a cluster's first node at each step of the log's creation.
+/// Interrupts the creation of a log at each step, and starts the node again.
 @Tag("slow")
 final class LogOpenerTest {
   @TempDir Path directory;
   private FoundingNode node;
   private LogLocation location;
 
-  @BeforeEach
-  void foundTheCluster() throws Exception {
-    node = new FoundingNode(directory, List.of());
-    location = node.opener(new Machine()).location();
-  }
-
-  @Test
-  void aCreationThatStoppedBeforeTheLogWasCompleteIsRepeated() throws Exception {
+  @ParameterizedTest
+  @EnumSource
+  void aCreationThatStoppedBeforeTheLogWasCompleteIsRepeated(LogKind kind) throws Exception {
+    found(kind);
     var log = location.directory().resolve("raft/" + location.id());
     var obstacle = Files.createFile(Files.createDirectories(log).resolve("current"));
     assertTheStartFails();
@@ -43,27 +40,38 @@ final class LogOpenerTest {
     assertTheNextStartCommits();
   }
 
-  @Test
-  void aLogWithoutTheIncarnationFileIsContinued() throws Exception {
+  @ParameterizedTest
+  @EnumSource
+  void aLogWithoutTheIncarnationFileIsContinued(LogKind kind) throws Exception {
+    found(kind);
     node.opener(new Machine()).open().close();
     Files.delete(location.incarnationFile());
     assertTheNextStartCommits();
   }
 
-  @Test
-  void aLogThatHasNeverHadALeaderIsContinued() throws Exception {
+  @ParameterizedTest
+  @EnumSource(names = {"CLUSTER", "PLACEMENT_GROUP"}) // a standalone node needs no election
+  void aLogThatHasNeverHadALeaderIsContinued(LogKind kind) throws Exception {
+    found(kind);
     try (var _ = new ServerSocket(location.port(), 1, InetAddress.ofLiteral("127.0.0.1"))) {
       assertTheStartFails();
     }
     assertTheNextStartCommits();
   }
 
-  @Test
-  void aLostLogIsNotCreatedAgain() throws Exception {
+  @ParameterizedTest
+  @EnumSource(names = {"CLUSTER", "STANDALONE"}) // a new group has no entries to lose
+  void aLostLogIsNotCreatedAgain(LogKind kind) throws Exception {
+    found(kind);
     assertTheNextStartCommits();
     FileTrees.delete(location.directory());
     var message = assertTheStartFails().toString();
     assertTrue(message.contains("No other node is known to have the log"), message);
+  }
+
+  private void found(LogKind kind) throws Exception {
+    node = new FoundingNode(directory, List.of(), kind);
+    location = node.opener(new Machine()).location();
   }
 
   private IOException assertTheStartFails() throws Exception {
