@@ -72,6 +72,7 @@ final class LogOpenerTest {
   private void found(LogKind kind) throws Exception {
     node = new FoundingNode(directory, List.of(), kind);
     location = node.opener(new Machine()).location();
+    Files.createDirectories(location.incarnationFile().getParent()); // as LocalGroup does
   }
 
   private IOException assertTheStartFails() throws Exception {
