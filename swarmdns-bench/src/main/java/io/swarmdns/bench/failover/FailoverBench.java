@@ -41,6 +41,10 @@ public final class FailoverBench extends ClusterBenchCommand {
     IdleMachineCheck.warnIfBusy();
     int kills = rounds >= 0 ? rounds : quick ? 10 : 100;
     int cuts = powerCuts >= 0 ? powerCuts : quick ? 3 : 20;
+    if (cuts > 0 && isSkipped(PowerCut.missingPrerequisite())) {
+      System.err.println("To test only the leader's failure, add --power-cuts 0.");
+      return NOT_RUN;
+    }
     boolean right = true;
     if (kills > 0) {
       right &= kill(kills);
@@ -59,9 +63,6 @@ public final class FailoverBench extends ClusterBenchCommand {
   }
 
   private boolean cutPower(int count) throws IOException, InterruptedException {
-    if (isSkipped(PowerCut.missingPrerequisite())) {
-      return true;
-    }
     Path home = bench.freshDirectory("powercut");
     try (var cut = new PowerCut(bench.home().powerCut())) {
       var homes = new ArrayList<BenchNodeConfig>();
