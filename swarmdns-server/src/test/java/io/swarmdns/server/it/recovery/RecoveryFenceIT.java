@@ -28,7 +28,6 @@ class RecoveryFenceIT {
       var n2 = cluster.join(n1, "n2");
       var n3 = cluster.join(n1, "n3");
       createZones(cluster, n1);
-      cluster.awaitStable();
       n3.stop();
       change(cluster, n1, "lost");
       awaitAnswers(cluster, n2, "lost");
@@ -147,6 +146,7 @@ class RecoveryFenceIT {
               "live")
           .mustSucceed();
     }
+    cluster.awaitStable(); // --wait live does not wait for the copy of a witness
   }
 
   private static int set(TestNode at, String zone, String label) {
