@@ -24,7 +24,7 @@ final class FoundingNode {
   }
 
   final ClusterFiles files;
-  private final int group;
+  final LogLocation location;
   private final ClusterOptions options;
 
   FoundingNode(Path directory, List<HostPort> seeds) throws Exception {
@@ -32,7 +32,7 @@ final class FoundingNode {
   }
 
   FoundingNode(Path directory, List<HostPort> seeds, LogKind kind) throws Exception {
-    group = kind == LogKind.PLACEMENT_GROUP ? 1 : 0;
+    int group = kind == LogKind.PLACEMENT_GROUP ? 1 : 0;
     files = new ClusterFiles(directory.resolve("data"));
     Files.createDirectories(files.dataDirectory());
     ClusterFounder.found(
@@ -54,18 +54,22 @@ final class FoundingNode {
             Optional.empty(),
             "test");
     options = kind == LogKind.STANDALONE ? member.standalone(files.adminSocket()) : member;
+    var cluster = files.identity().load().subject().cluster();
+    var admission = Admission.read(files.identity().path());
+    var newGroup = PlacedGroup.newBuilder().addNodes("n1").build();
+    location =
+        group == 0
+            ? LogLocation.ofRootGroup(files, options, admission, cluster)
+            : LogLocation.ofGroup(files, options, cluster, group, newGroup, "n1");
+    Files.createDirectories(location.incarnationFile().getParent()); // as LocalGroup does
   }
 
   /// Returns the opener that one start of the node would use.
   LogOpener opener(LogStateMachine machine) throws Exception {
     var identity = files.identity().load();
     var admission = Admission.read(files.identity().path());
-    var cluster = identity.subject().cluster();
-    var newGroup = PlacedGroup.newBuilder().addNodes("n1").build();
     return new LogOpener(
-        group == 0
-            ? LogLocation.ofRootGroup(files, options, admission, cluster)
-            : LogLocation.ofGroup(files, options, cluster, group, newGroup, "n1"),
+        location,
         options,
         new ClusterTrust(identity, _ -> false, InstantSource.system()),
         admission,

@@ -26,67 +26,59 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 final class LogOpenerTest {
   @TempDir Path directory;
-  private FoundingNode node;
-  private LogLocation location;
 
   @ParameterizedTest
   @EnumSource
   void aCreationThatStoppedBeforeTheLogWasCompleteIsRepeated(LogKind kind) throws Exception {
-    found(kind);
-    var log = location.directory().resolve("raft/" + location.id());
+    var node = new FoundingNode(directory, List.of(), kind);
+    var log = node.location.directory().resolve("raft/" + node.location.id());
     var obstacle = Files.createFile(Files.createDirectories(log).resolve("current"));
-    assertTheStartFails();
+    assertTheStartFails(node);
     Files.delete(obstacle);
-    assertTheNextStartCommits();
+    assertTheNextStartCommits(node);
   }
 
   @ParameterizedTest
   @EnumSource
   void aLogWithoutTheIncarnationFileIsContinued(LogKind kind) throws Exception {
-    found(kind);
+    var node = new FoundingNode(directory, List.of(), kind);
     node.opener(new Machine()).open().close();
-    Files.delete(location.incarnationFile());
-    assertTheNextStartCommits();
+    Files.delete(node.location.incarnationFile());
+    assertTheNextStartCommits(node);
   }
 
   @ParameterizedTest
   @EnumSource(names = {"CLUSTER", "PLACEMENT_GROUP"}) // a standalone node needs no election
   void aLogThatHasNeverHadALeaderIsContinued(LogKind kind) throws Exception {
-    found(kind);
-    try (var _ = new ServerSocket(location.port(), 1, InetAddress.ofLiteral("127.0.0.1"))) {
-      assertTheStartFails();
+    var node = new FoundingNode(directory, List.of(), kind);
+    try (var _ = new ServerSocket(node.location.port(), 1, InetAddress.ofLiteral("127.0.0.1"))) {
+      assertTheStartFails(node);
     }
-    assertTheNextStartCommits();
+    assertTheNextStartCommits(node);
   }
 
   @ParameterizedTest
   @EnumSource(names = {"CLUSTER", "STANDALONE"}) // a new group has no entries to lose
   void aLostLogIsNotCreatedAgain(LogKind kind) throws Exception {
-    found(kind);
-    assertTheNextStartCommits();
-    FileTrees.delete(location.directory());
-    var message = assertTheStartFails().toString();
+    var node = new FoundingNode(directory, List.of(), kind);
+    assertTheNextStartCommits(node);
+    FileTrees.delete(node.location.directory());
+    var message = assertTheStartFails(node).toString();
     assertTrue(message.contains("No other node is known to have the log"), message);
   }
 
-  private void found(LogKind kind) throws Exception {
-    node = new FoundingNode(directory, List.of(), kind);
-    location = node.opener(new Machine()).location();
-    Files.createDirectories(location.incarnationFile().getParent()); // as LocalGroup does
-  }
-
-  private IOException assertTheStartFails() throws Exception {
+  private static IOException assertTheStartFails(FoundingNode node) throws Exception {
     var opener = node.opener(new Machine());
     return assertThrows(IOException.class, () -> opener.open().close());
   }
 
-  private void assertTheNextStartCommits() throws Exception {
+  private static void assertTheNextStartCommits(FoundingNode node) throws Exception {
     var machine = new Machine();
     try (var log = node.opener(machine).open()) {
       Poll.until("the node is the leader", () -> log.status().role() == LogRole.LEADER);
       log.propose("one".getBytes(UTF_8)).get(90, TimeUnit.SECONDS);
     }
     assertEquals(List.of("one"), machine.applied);
-    assertEquals(1, IncarnationFile.readFile(location.incarnationFile()));
+    assertEquals(1, IncarnationFile.readFile(node.location.incarnationFile()));
   }
 }
