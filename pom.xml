@@ -65,7 +65,7 @@
     <netty.version>4.2.22.Final</netty.version>
     <nullaway.version>0.14.4</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
-    <pitest.version>1.31.0</pitest.version>
+    <pitest.version>1.30.2</pitest.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
     <pcollections.version>5.0.0</pcollections.version>
     <protobuf.version>4.37.1</protobuf.version>
