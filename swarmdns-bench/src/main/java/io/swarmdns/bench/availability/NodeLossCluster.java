@@ -28,6 +28,10 @@ record NodeLossCluster(BenchCluster processes, List<UpdatedZone> zones) {
   /// A status call makes the nodes work, and would delay the updates if it were frequent.
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
+  /// A restarted node catches up while the updates continue. That can take over two minutes if the
+  /// nodes saturate the cores that they share.
+  private static final Duration RETURN_TIMEOUT = Duration.ofMinutes(5);
+
   /// Creates the groups, the zones and the TSIG key in an empty cluster.
   static NodeLossCluster prepare(BenchCluster processes)
       throws IOException, StatusException, InterruptedException {
@@ -79,7 +83,7 @@ record NodeLossCluster(BenchCluster processes, List<UpdatedZone> zones) {
   private void awaitWhole() throws IOException, InterruptedException {
     Await.until(
         "every node sees all nodes and groups as ready",
-        BenchCluster.TIMEOUT,
+        RETURN_TIMEOUT,
         () -> {
           Thread.sleep(POLL_INTERVAL);
           return processes.isHealthy()
