@@ -45,7 +45,7 @@ record MembershipCheckingLog(
         requireEligible(peer, change);
         boolean leaves = !isEnrolled(self) || isDraining(self);
         require(
-            voters().size() < settings.get().wantedVoters() || leaves,
+            voters().size() < settings.get().wantedVoters() || leaves || replacesOneOfTwoVoters(),
             "promotes a node beyond the target number of voters",
             change);
       }
@@ -137,6 +137,15 @@ record MembershipCheckingLog(
         since <= clock.millis() - VoterPlacement.PROMOTE_AFTER_MILLIS,
         "gives a vote to a node that is dead or has only just started",
         change);
+  }
+
+  /// Whether the other of two voters must be replaced. No step may replace half of the voters, so
+  /// the successor is promoted first, even if the target is one voter.
+  private boolean replacesOneOfTwoVoters() {
+    return voters().size() == 2
+        && voters().stream()
+            .filter(voter -> !voter.equals(self))
+            .anyMatch(voter -> isGone(voter) || isDraining(voter) || isSilent(voter));
   }
 
   private List<String> voters() {

@@ -53,11 +53,12 @@ class SimulationTest {
   /// - A draining node kept its vote after it lost its log.
   /// - A new leader sent NOTIFY for a serial that not all nodes had, and for an older serial after
   ///   a newer one.
+  /// - The simulation rejected the replacement of one of two voters if the target was one voter.
   ///
   /// Changes to the simulation alter the run that a seed produces, so these seeds may no longer
   /// reproduce the original situations.
   @ParameterizedTest
-  @ValueSource(longs = {5, 8, 37, 59, 360, 287, 919, 574, 142})
+  @ValueSource(longs = {5, 8, 37, 59, 360, 287, 919, 574, 142, 152})
   void regressionSeedsPass(long seed) {
     ClusterSimulation.run(seed);
   }
