@@ -28,6 +28,9 @@ final class HistoryModel {
   private static final int STEPS_MAX = 1_000;
   private static final long BYTES_MAX = 4L << 20;
 
+  /// An allowance for the summaries of a record that the node has discarded.
+  private static final int SUMMARY_BYTES_MAX = 256;
+
   private final Map<ZoneId, List<HistoryRecord>> histories = new TreeMap<>();
   private final Map<SettingKey, Setting> settings = new HashMap<>();
 
@@ -183,18 +186,23 @@ final class HistoryModel {
     };
   }
 
-  /// Returns the newest records, up to 1,000 records and 4 MiB, but at least one.
-  private static List<HistoryRecord> retained(List<HistoryRecord> oldestFirst) {
-    int from = oldestFirst.size();
+  /// Returns the newest records, up to 1,000 records and 4 MiB, but at least one. The limit applies
+  /// to the stored form, which includes the summaries. Both lists begin with the newest record.
+  private static List<HistoryRecord> retained(
+      List<HistoryRecord> logged, List<HistoryRecord> stored) {
+    int count = 0;
     long bytes = 0;
-    for (int i = oldestFirst.size() - 1; i >= 0 && oldestFirst.size() - i <= STEPS_MAX; i--) {
-      bytes += oldestFirst.get(i).getSerializedSize();
-      if (bytes > BYTES_MAX && from < oldestFirst.size()) {
+    while (count < Math.min(logged.size(), STEPS_MAX)) {
+      bytes +=
+          count < stored.size()
+              ? stored.get(count).getSerializedSize()
+              : logged.get(count).getSerializedSize() + SUMMARY_BYTES_MAX;
+      if (bytes > BYTES_MAX && count > 0) {
         break;
       }
-      from = i;
+      count++;
     }
-    return oldestFirst.subList(from, oldestFirst.size());
+    return logged.subList(0, count);
   }
 
   /// Checks that a node of the quiescent cluster has the model's histories and settings.
@@ -217,8 +225,8 @@ final class HistoryModel {
       }
     }
     histories.forEach((zone, records) -> {
-      var expected = retained(records).reversed();
       var here = state.history(zone).orElse(List.of());
+      var expected = retained(records.reversed(), here);
       boolean same = here.size() == expected.size();
       for (int i = 0; same && i < here.size(); i++) {
         same = asLogged(here.get(i), expected.get(i)).equals(expected.get(i));

@@ -143,4 +143,8 @@ final class NodeTransfers {
     timer.end();
     threads.end();
   }
+
+  void checkExited() {
+    threads.checkExited();
+  }
 }

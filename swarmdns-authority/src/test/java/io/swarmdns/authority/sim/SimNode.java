@@ -580,6 +580,9 @@ final class SimNode {
     serial.now = Runnable::run;
     log.close();
     editorListeners.forEach(listener -> listener.leadershipLost(0));
+    // The log's callbacks no longer run, so they cannot fail the edits that are in flight.
+    editor.releaseClients("the process has crashed");
+    transfers.ifPresent(NodeTransfers::checkExited);
     var zones = store.current().zones().stream().map(Zone::id).toList();
     state.clear();
     FinalChecks.checkEmpty(name(), state, store, zones, oracle.requests());

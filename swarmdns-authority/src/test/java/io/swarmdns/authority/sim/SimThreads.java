@@ -141,16 +141,26 @@ final class SimThreads extends AbstractExecutorService {
     return true;
   }
 
-  /// Interrupts all threads after the process has died, and runs them until they have released
-  /// their resources and exited.
+  /// Interrupts all threads after the process has died, and runs them until they exit or block.
   void end() {
     ended = true;
     List.copyOf(threads).forEach(Thread::interrupt);
+    runScheduled();
+  }
+
+  /// Checks that all threads have released their resources and exited. A thread that waits for the
+  /// outcome of an edit ignores interrupts, so the pending edits must have failed before this call.
+  void checkExited() {
+    runScheduled();
+    if (!threads.isEmpty()) {
+      var stacks = threads.stream().map(thread -> List.of(thread.getStackTrace())).toList();
+      throw new InvariantViolation("threads did not exit after a crash: " + stacks);
+    }
+  }
+
+  private void runScheduled() {
     while (!scheduled.isEmpty()) {
       run(scheduled.removeFirst());
-    }
-    if (!threads.isEmpty()) {
-      throw new InvariantViolation("threads did not exit after an interrupt: " + threads);
     }
   }
 

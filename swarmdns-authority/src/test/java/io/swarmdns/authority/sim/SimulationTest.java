@@ -54,11 +54,13 @@ class SimulationTest {
   /// - A new leader sent NOTIFY for a serial that not all nodes had, and for an older serial after
   ///   a newer one.
   /// - The simulation rejected the replacement of one of two voters if the target was one voter.
+  /// - The simulation expected a thread to exit before its pending edit had failed.
+  /// - The history model omitted the summaries from the size of a history.
   ///
   /// Changes to the simulation alter the run that a seed produces, so these seeds may no longer
   /// reproduce the original situations.
   @ParameterizedTest
-  @ValueSource(longs = {5, 8, 37, 59, 360, 287, 919, 574, 142, 152})
+  @ValueSource(longs = {5, 8, 37, 59, 360, 287, 919, 574, 142, 152, 2828, 3301})
   void regressionSeedsPass(long seed) {
     ClusterSimulation.run(seed);
   }
