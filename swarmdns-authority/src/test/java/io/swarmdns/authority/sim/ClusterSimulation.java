@@ -626,7 +626,11 @@ final class ClusterSimulation {
     if (leader == null || !leader.log().isSettled() || decommissioned.contains(machine.name())) {
       return false;
     }
-    int voters = RaftPeer.voters(leader.log().members()).size();
+    // Surplus voters do not count, because the leader may demote them before it notices the loss.
+    int voters =
+        Math.min(
+            RaftPeer.voters(leader.log().members()).size(),
+            leader.state().settings().wantedVoters());
     if (voters < VOTERS_MIN) {
       // With two voters, both are needed to complete or revert a membership change.
       return false;

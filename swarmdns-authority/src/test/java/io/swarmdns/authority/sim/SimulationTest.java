@@ -56,11 +56,12 @@ class SimulationTest {
   /// - The simulation rejected the replacement of one of two voters if the target was one voter.
   /// - The simulation expected a thread to exit before its pending edit had failed.
   /// - The history model omitted the summaries from the size of a history.
+  /// - The simulation destroyed a voter's disk although the target was one voter.
   ///
   /// Changes to the simulation alter the run that a seed produces, so these seeds may no longer
   /// reproduce the original situations.
   @ParameterizedTest
-  @ValueSource(longs = {5, 8, 37, 59, 360, 287, 919, 574, 142, 152, 2828, 3301})
+  @ValueSource(longs = {5, 8, 37, 59, 360, 287, 919, 574, 142, 152, 2828, 3301, 9732})
   void regressionSeedsPass(long seed) {
     ClusterSimulation.run(seed);
   }
