@@ -257,6 +257,7 @@ public final class TestNode implements AutoCloseable {
         new GroupEvents(
             state,
             number -> Optional.ofNullable(groups.get(number)).map(group -> group.context),
+            () -> false,
             new JobScheduler(timer, workers));
     vault = new DirectoryVault(directory.resolve("backup"));
     zoneKeys =
@@ -413,7 +414,7 @@ public final class TestNode implements AutoCloseable {
     return new JobContext(
         name,
         context.rootGroup(),
-        new GroupEvents(state, context.groups(), scheduler),
+        new GroupEvents(state, context.groups(), () -> false, scheduler),
         context.settings(),
         new ZoneLocks(),
         random);

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -30,12 +31,17 @@ import org.slf4j.LoggerFactory;
 
 /// The one source of the events that the leader's jobs react to: changes of leadership, arrivals of
 /// zones, and changes of zones. Thread-safe.
+///
+/// The jobs derive records from the settings in group 0. A node can win the election of another
+/// group while it still replays these settings, and would then undo a drain, for example. The node
+/// therefore does not count as the leader of such a group until its settings have caught up.
 public final class GroupEvents {
   private static final Logger LOG = LoggerFactory.getLogger(GroupEvents.class);
   private static final Duration RETRY = Duration.ofSeconds(1);
 
   private final GroupState rootState;
   private final IntFunction<Optional<GroupContext>> groups;
+  private final BooleanSupplier awaitsSettings;
   private final JobScheduler scheduler;
   private final JobScheduler.Job job;
   private final List<Listener> listeners = new CopyOnWriteArrayList<>();
@@ -96,8 +102,13 @@ public final class GroupEvents {
 
   /// @param rootState the state of group 0
   /// @param groups the placement groups that this node holds, by number
+  /// @param awaitsSettings tests whether this node's copy of group 0 is catching up
   public GroupEvents(
-      GroupState rootState, IntFunction<Optional<GroupContext>> groups, JobScheduler scheduler) {
+      GroupState rootState,
+      IntFunction<Optional<GroupContext>> groups,
+      BooleanSupplier awaitsSettings,
+      JobScheduler scheduler) {
+    this.awaitsSettings = awaitsSettings;
     this.rootState = rootState;
     this.groups = groups;
     this.scheduler = scheduler;
@@ -114,7 +125,8 @@ public final class GroupEvents {
     heldGroups().filter(group -> leads(group.number())).forEach(listener::leadershipGained);
   }
 
-  /// Must be called after this node has opened or dropped a placement group.
+  /// Must be called after this node has opened or dropped a placement group, and after it has begun
+  /// or ceased to await the settings.
   public void refresh() {
     job.wake();
   }
@@ -158,8 +170,16 @@ public final class GroupEvents {
             now.put(
                 group.store(),
                 Objects.requireNonNullElseGet(held.get(group.store()), () -> watch(group))));
-    var leading = now.values().stream().filter(group -> group.isElected).toList();
-    var elected = leading.stream().filter(group -> group.isNewlyElected.getAndSet(false)).toList();
+    boolean hasSettings = !awaitsSettings.getAsBoolean();
+    var leading =
+        now.values().stream()
+            .filter(group -> group.isElected && (hasSettings || group.context.number() == 0))
+            .toList();
+    var elected =
+        leading.stream()
+            .filter(
+                group -> group.isNewlyElected.getAndSet(false) || !leads(group.context.number()))
+            .toList();
     var numbers = leading.stream().map(group -> group.context.number()).collect(Collectors.toSet());
     boolean isNewLeadership = !numbers.equals(led) || !elected.isEmpty();
     if (isNewLeadership || !now.equals(held)) {

@@ -100,7 +100,10 @@ final class NodeTransfers {
     var scheduler = new JobScheduler(() -> process.nowMicros() / MICROS_A_MILLI, timer, threads);
     var events =
         new GroupEvents(
-            state, number -> number == 0 ? Optional.of(parts) : Optional.empty(), scheduler);
+            state,
+            number -> number == 0 ? Optional.of(parts) : Optional.empty(),
+            () -> false,
+            scheduler);
     new NotifyService(
             state,
             events,

@@ -456,9 +456,15 @@ public final class ClusterNode implements AutoCloseable {
         random);
   }
 
-  /// Sets the action that runs after this node has opened or dropped a placement group.
+  /// Sets the action that runs after this node has opened or dropped a placement group, and after
+  /// the result of [#awaitsSettings] has changed.
   public void onGroupsChanged(Runnable action) {
     groups.onChange(action);
+  }
+
+  /// See [LocalGroups#awaitsSettings].
+  public boolean awaitsSettings() {
+    return groups.awaitsSettings();
   }
 
   private void onMembershipChanged() {

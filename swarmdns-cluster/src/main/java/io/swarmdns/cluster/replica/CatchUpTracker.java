@@ -96,7 +96,7 @@ final class CatchUpTracker {
       leaderNanos = now;
     }
     isMember = isMember(log);
-    boolean isolated = now - leaderNanos > ISOLATED_AFTER.toNanos();
+    boolean isolated = isIsolated(now);
     if (freshness != Freshness.STARTING && localIndex < servedIndex) {
       reset(); // the log was reopened and is being replayed
     }
@@ -122,6 +122,20 @@ final class CatchUpTracker {
       targetIndex = log.appliedIndex();
     }
     return freshness;
+  }
+
+  /// Returns whether the copy was outdated at the last update, and can be expected to catch up.
+  /// That is not the case if the log has halted, or if it has been replayed and has no leader.
+  synchronized boolean isCatchingUp(LogStatus log) {
+    return switch (freshness) {
+      case STARTING -> true;
+      case BEHIND -> !log.isHalted() && !isIsolated(clock.getAsLong());
+      case CURRENT -> false;
+    };
+  }
+
+  private boolean isIsolated(long now) {
+    return now - leaderNanos > ISOLATED_AFTER.toNanos();
   }
 
   private boolean missesEdits(LogStatus log, PeerComparison.Result peers, long now) {

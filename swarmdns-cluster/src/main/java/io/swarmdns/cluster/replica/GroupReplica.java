@@ -522,6 +522,11 @@ public final class GroupReplica implements AutoCloseable {
         : now.peerMonitor.compare(state.position().index());
   }
 
+  /// See [CatchUpTracker#isCatchingUp].
+  boolean isCatchingUp() {
+    return opened == null || catchUp.isCatchingUp(status());
+  }
+
   /// See [CatchUpTracker#isHaltedEverywhere].
   boolean isHaltedEverywhere() {
     return CatchUpTracker.isHaltedEverywhere(status(), comparePeers())

@@ -78,6 +78,7 @@ public final class LocalGroups implements LocalCopies, AutoCloseable {
   private volatile boolean closed;
   private volatile Runnable listener = () -> {};
   private volatile boolean lagsWithoutLeader;
+  private volatile boolean awaitsSettings = true;
 
   /// The directories of the groups that this node is handing over to other nodes, in agreement with
   /// the group's leader. Used only by the executor.
@@ -215,7 +216,18 @@ public final class LocalGroups implements LocalCopies, AutoCloseable {
       }
     }
     lagsWithoutLeader = worst == Freshness.BEHIND && lacksOnlyLeaders;
+    boolean isRootCatchingUp = rootGroup.group().isCatchingUp();
+    if (isRootCatchingUp != awaitsSettings) {
+      awaitsSettings = isRootCatchingUp;
+      listener.run();
+    }
     return worst;
+  }
+
+  /// Returns whether, at the last call of [#freshness], group 0 was still catching up, so that the
+  /// cluster's settings on this node are outdated.
+  public boolean awaitsSettings() {
+    return awaitsSettings;
   }
 
   /// Returns whether, at the last call of [#freshness], this node was behind only in groups in

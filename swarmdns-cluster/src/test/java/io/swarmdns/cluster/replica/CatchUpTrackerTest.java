@@ -84,6 +84,30 @@ class CatchUpTrackerTest {
   }
 
   @Test
+  void aCopyIsCatchingUpUntilItIsCurrent() {
+    var status = log(100, 40, OptionalLong.empty());
+    catchUp.onLogOpened(status, false);
+    advance(Duration.ofMinutes(1));
+    assertEquals(Freshness.STARTING, updateWithoutLeader(40));
+    assertTrue(catchUp.isCatchingUp(status));
+    assertEquals(Freshness.BEHIND, updateWithLeader(100, 120));
+    assertTrue(catchUp.isCatchingUp(status));
+    assertEquals(Freshness.CURRENT, updateWithLeader(120, 120));
+    assertFalse(catchUp.isCatchingUp(status));
+  }
+
+  @Test
+  void aCopyThatStaysBehindWithoutALeaderIsNotCatchingUp() {
+    var status = log(100, 100, OptionalLong.empty());
+    catchUp.onLogOpened(status, false);
+    assertEquals(Freshness.BEHIND, catchUp.update(status, false, 100, -1, Result.AHEAD));
+    assertTrue(catchUp.isCatchingUp(status));
+    advance(CatchUpTracker.ISOLATED_AFTER.plusMillis(1));
+    assertEquals(Freshness.BEHIND, catchUp.update(status, false, 100, -1, Result.AHEAD));
+    assertFalse(catchUp.isCatchingUp(status));
+  }
+
+  @Test
   void startupEndsImmediatelyAfterACleanStop() {
     catchUp.onLogOpened(log(100, 100, OptionalLong.empty()), false);
     assertEquals(Freshness.BEHIND, updateWithoutLeader(100));

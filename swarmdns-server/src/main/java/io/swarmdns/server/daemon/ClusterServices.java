@@ -119,7 +119,8 @@ final class ClusterServices {
     monitoring.addTaskFailures(scheduler::failures);
     monitoring.addMetrics(new JobMetrics(scheduler::status));
 
-    var events = new GroupEvents(cluster.state(), cluster.groups(), scheduler);
+    var events =
+        new GroupEvents(cluster.state(), cluster.groups(), node::awaitsSettings, scheduler);
     node.onGroupsChanged(events::refresh);
     events.refresh();
     return new JobContext(
