@@ -247,8 +247,7 @@ final class LeaderMonitorTest {
 
   private void blockLoops(Object owner) throws Exception {
     var loops = (EventLoops) RatisCluster.field(owner, "loops");
-    loops.next().execute(thawed::join);
-    loops.next().execute(thawed::join);
+    loops.next().parent().forEach(loop -> loop.execute(thawed::join));
   }
 
   private boolean followersAreInFirstTerm() {

@@ -112,7 +112,7 @@ class QueryRelayTest {
         RateAccount.getDefaultInstance());
   }
 
-  /// A clock for tests with so much data that a busy machine would exceed the query timeout.
+  /// A clock for tests in which a busy machine must not cause a timeout or a retry.
   private static long slowNanoTime() {
     return System.nanoTime() / 20;
   }
@@ -311,7 +311,7 @@ class QueryRelayTest {
   void aNodeThatDrainsGetsNothingATenthOfASecondLater() throws Exception {
     var leaving = new Host("leaving", QueryRelayTest::echo);
     var host = new Host("a", QueryRelayTest::echo);
-    var relay = relayTo(leaving.peer(), host.peer());
+    var relay = relayTo(QueryRelayTest::slowNanoTime, leaving.peer(), host.peer());
     long fastest = Long.MAX_VALUE;
     for (int i = 0; i < 20; i++) {
       boolean drains = i % 2 == 0;
