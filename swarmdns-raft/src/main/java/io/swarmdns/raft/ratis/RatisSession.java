@@ -91,6 +91,7 @@ final class RatisSession
   private volatile boolean wasMember;
 
   private boolean hasApplySignal;
+  private boolean isEvictionDetached;
   private volatile @Nullable String lastLeader;
   private volatile @Nullable Members members;
 
@@ -231,6 +232,10 @@ final class RatisSession
     }
     persistHardState(current);
     hasApplySignal = hasApplySignal || ApplySignal.install(current);
+    if (!isEvictionDetached && current.getInfo().getLifeCycleState().isRunning()) {
+      RatisThreads.detachCacheEviction(current.getRaftLog());
+      isEvictionDetached = true;
+    }
   }
 
   private void persistHardState(RaftServer.Division current) throws IOException {

@@ -1,9 +1,12 @@
 package io.swarmdns.raft.ratis;
 
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.AwaitToRun;
+import org.apache.ratis.util.Daemon;
 import org.apache.ratis.util.JvmPauseMonitor;
+import org.jspecify.annotations.Nullable;
 
 /// Stops threads of Ratis 3.3 that its API does not expose.
 final class RatisThreads {
@@ -15,6 +18,29 @@ final class RatisThreads {
   /// woken the thread, both would wait forever.
   static void stopCacheEviction(RaftLog log) {
     ((AwaitToRun) field(log, "cacheEviction")).close();
+  }
+
+  /// Makes a running log interrupt its eviction thread without joining it. After a failed write,
+  /// Ratis closes the log at once, so that [#stopCacheEviction] comes too late.
+  @SuppressWarnings("unchecked") // the type of the field in Ratis
+  static void detachCacheEviction(RaftLog log) {
+    var thread = (AtomicReference<@Nullable Daemon>) field(field(log, "cacheEviction"), "daemon");
+    thread.updateAndGet(running -> running == null ? null : new DetachedThread(running));
+  }
+
+  /// Forwards an interrupt to another thread. It is never started, so a join returns immediately.
+  private static final class DetachedThread extends Daemon {
+    private final Thread running;
+
+    DetachedThread(Thread running) {
+      super(Daemon.newBuilder().setName(running.getName()));
+      this.running = running;
+    }
+
+    @Override
+    public void interrupt() {
+      running.interrupt();
+    }
   }
 
   /// Stops the thread that deposes a leader or closes the server after a JVM pause. It costs an

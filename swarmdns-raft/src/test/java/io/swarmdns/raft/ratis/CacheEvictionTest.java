@@ -1,6 +1,8 @@
 package io.swarmdns.raft.ratis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.swarmdns.testkit.time.Poll;
 import java.nio.file.Path;
@@ -53,6 +55,35 @@ final class CacheEvictionTest {
       cluster.restart("n0");
       cluster.propose("after the restart");
       assertEquals(ENTRIES + 1, cluster.machine("n0").size());
+    }
+  }
+
+  /// After a failed write, Ratis closes the log before it notifies the state machine.
+  @Test
+  void ratisCanCloseALogWhileItsCacheIsBeingEvicted(@TempDir Path directory) throws Exception {
+    try (var cluster = new RatisCluster(directory, options -> options)) {
+      cluster.start(1);
+      for (int i = 0; i < ENTRIES; i++) {
+        cluster.propose("x".repeat(1_000_000));
+      }
+      var log = (SegmentedRaftLog) cluster.engine("n0").division().orElseThrow().getRaftLog();
+
+      assertTimeoutPreemptively(
+          Poll.TIMEOUT,
+          () -> {
+            try (var _ = log.writeLock()) {
+              Poll.until(
+                  "the eviction thread waits for the lock",
+                  () -> {
+                    for (long index = 1; index <= log.getLastCommittedIndex(); index++) {
+                      var _ = log.get(index);
+                    }
+                    return WaitingThreads.anyIn(LOG_PACKAGE, "writeLock", "checkAndEvictCache");
+                  });
+              log.close();
+            }
+          });
+      assertFalse(log.isOpened());
     }
   }
 }
