@@ -33,8 +33,9 @@ import org.slf4j.LoggerFactory;
 /// zones, and changes of zones. Thread-safe.
 ///
 /// The jobs derive records from the settings in group 0. A node can win the election of another
-/// group while it still replays these settings, and would then undo a drain, for example. The node
-/// therefore does not count as the leader of such a group until its settings have caught up.
+/// group while it still catches up with these settings, and would then undo a drain, for example.
+/// The node therefore does not count as the leader of such a group until its settings have caught
+/// up.
 public final class GroupEvents {
   private static final Logger LOG = LoggerFactory.getLogger(GroupEvents.class);
   private static final Duration RETRY = Duration.ofSeconds(1);

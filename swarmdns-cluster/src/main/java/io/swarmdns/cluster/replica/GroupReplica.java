@@ -40,8 +40,10 @@ import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.store.Freshness;
 import io.swarmdns.zone.store.ZoneStore;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -70,6 +72,8 @@ public final class GroupReplica implements AutoCloseable {
 
   /// The file, next to the log, for IXFR history that is older than the history in snapshots.
   private static final String EARLIER_STEPS = "earlier-steps";
+
+  private static final Duration REPLAY_POLL_INTERVAL = Duration.ofMillis(5);
 
   private final int number;
   private final ZoneStore store;
@@ -187,7 +191,8 @@ public final class GroupReplica implements AutoCloseable {
     return board;
   }
 
-  /// Loads the group's state from disk.
+  /// Loads the group's state from disk. Group 0 is replayed completely; the other groups continue
+  /// their replay in the background.
   ///
   /// @throws IOException if the log cannot be opened; the message includes advice for the operator
   void open(LogOpener opener) throws IOException {
@@ -200,6 +205,31 @@ public final class GroupReplica implements AutoCloseable {
     var marker = new ResyncMarker(opener.directory());
     catchUp.onLogOpened(log.status(), marker.isSet());
     opened = new Opened(opener, log, marker);
+    if (number == 0) {
+      awaitReplay();
+    }
+  }
+
+  /// Waits until the entries that the log on disk records as committed have been applied, or until
+  /// the log has stopped. The node must not handle requests before then, because the settings may
+  /// still contain keys, grants and certificates that a later entry revokes.
+  private void awaitReplay() throws InterruptedIOException {
+    long target = status().committedIndex();
+    try {
+      while (isApplyingUpTo(target)) {
+        Thread.sleep(REPLAY_POLL_INTERVAL);
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted while replaying the replicated log");
+    }
+  }
+
+  private boolean isApplyingUpTo(long index) {
+    var status = status();
+    // A log that is closing no longer reports a commit index beyond the applied index.
+    return status.health().isRunning()
+        && status.appliedIndex() < Math.min(index, status.committedIndex());
   }
 
   /// Creates the components that communicate with the other nodes.
