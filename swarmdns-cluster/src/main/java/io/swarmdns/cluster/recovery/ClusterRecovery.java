@@ -115,7 +115,9 @@ public final class ClusterRecovery {
     record Prepared(Optional<Path> copy) implements GroupOutcome {}
 
     /// The node's copy of the group cannot be used.
-    record Unusable(String reason) implements GroupOutcome {}
+    ///
+    /// @param isWorthCutting whether truncating the damaged log may make it usable
+    record Unusable(String reason, boolean isWorthCutting) implements GroupOutcome {}
 
     /// The node does not hold the group.
     record NotLocal(List<String> holders) implements GroupOutcome {}
@@ -141,7 +143,11 @@ public final class ClusterRecovery {
         GroupRecovery.request(local);
         outcomes.put(local.group(), new GroupOutcome.Prepared(copy));
       } catch (LogLostException e) {
-        outcomes.put(local.group(), new GroupOutcome.Unusable(String.valueOf(e.getMessage())));
+        boolean isWorthCutting =
+            !cutDamage && RatisRecovery.hasRemains(local.log(), local.logId(cluster));
+        outcomes.put(
+            local.group(),
+            new GroupOutcome.Unusable(String.valueOf(e.getMessage()), isWorthCutting));
       }
     }
     return outcomes;

@@ -86,6 +86,12 @@ public final class RatisRecovery {
     return cutDamage(usable(root, group, damage), damage);
   }
 
+  /// Returns whether the directory has a log, or the remains of a log that was moved aside.
+  public static boolean hasRemains(Path root, UUID group) throws IOException {
+    var directory = new LogDirectory(root, group);
+    return directory.exists() || directory.lastAside().isPresent();
+  }
+
   /// The last entry and the newest configuration of a log.
   public record LogEnd(long term, long index, Set<LogMember> members) {}
 

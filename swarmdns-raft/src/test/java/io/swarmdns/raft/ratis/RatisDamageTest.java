@@ -652,8 +652,11 @@ final class RatisDamageTest {
     cluster.start(1);
     propose("n0", "one");
     cluster.stop("n0");
-    RatisLog.moveAside(cluster.node("n0").options);
+    var options = cluster.node("n0").options;
+    RatisLog.moveAside(options);
 
+    assertTrue(RatisRecovery.hasRemains(options.directory(), options.group()));
+    assertFalse(RatisRecovery.hasRemains(options.directory().resolve("absent"), options.group()));
     var refusal = assertThrows(LogLostException.class, () -> recover(Damage.REFUSED));
     assertTrue(refusal.toString().contains("--cut-damage"), refusal.toString());
     recover(Damage.CUT);

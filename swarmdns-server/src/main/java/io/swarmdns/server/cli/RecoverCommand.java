@@ -154,7 +154,7 @@ public final class RecoverCommand implements Callable<Integer> {
     }
   }
 
-  private String describe(int group, GroupOutcome outcome) {
+  private static String describe(int group, GroupOutcome outcome) {
     var restore = GroupQuorum.restoreCommand(group);
     return switch (outcome) {
       case GroupOutcome.Prepared(var copy) ->
@@ -163,11 +163,11 @@ public final class RecoverCommand implements Callable<Integer> {
               + copy.map(path ->
                       "; its damaged log was truncated, and the original is saved in " + path)
                   .orElse("");
-      case GroupOutcome.Unusable(var reason) ->
+      case GroupOutcome.Unusable(var reason, var isWorthCutting) ->
           "NOT recovered: "
               + reason
               + ". "
-              + (cutDamage ? "Start" : "Run this command again with --cut-damage, or start")
+              + (isWorthCutting ? "Run this command again with --cut-damage, or start" : "Start")
               + " the node and run: "
               + restore;
       case GroupOutcome.NotLocal(var holders) ->
