@@ -21,6 +21,7 @@ import io.swarmdns.raft.log.LogStatus;
 import io.swarmdns.raft.ratis.LogCut;
 import io.swarmdns.raft.ratis.LogSeeder;
 import io.swarmdns.raft.ratis.RatisRecovery;
+import io.swarmdns.system.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -116,8 +117,9 @@ public final class GroupRecovery {
     int source = placed.getRecovery().getSourceFounding();
     var directory = place.directory().getParent();
     // After a crash the directory is either complete or absent.
-    var partial =
-        Files.createTempDirectory(Files.createDirectories(context.files().groups()), "partial");
+    var groups = context.files().groups();
+    FileTrees.createDurably(groups);
+    var partial = Files.createTempDirectory(groups, "partial");
     var serials = new RecoverySerials(context.settings().get(), context.shared().clock().instant());
     long seedIndex = Lineages.recoveredLogIndex(placed.getFounding());
     try (var offline = new OfflineGroupState()) {
@@ -146,6 +148,7 @@ public final class GroupRecovery {
           offline.store().current().size());
     }
     Files.move(partial, directory, StandardCopyOption.ATOMIC_MOVE);
+    FileTrees.sync(groups);
   }
 
   private static void replay(

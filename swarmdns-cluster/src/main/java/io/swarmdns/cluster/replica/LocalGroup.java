@@ -30,13 +30,13 @@ import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.raft.log.WriteDelay;
 import io.swarmdns.raft.ratis.LogSeeder;
 import io.swarmdns.raft.ratis.SharedHeartbeats;
+import io.swarmdns.system.FileTrees;
 import io.swarmdns.system.TaskFailure;
 import io.swarmdns.zone.store.Freshness;
 import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneStore;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Map;
@@ -157,7 +157,7 @@ public final class LocalGroup implements AutoCloseable {
   ///
   /// @param retiredIncarnation the highest incarnation of earlier assignments, or 0
   public void open(int retiredIncarnation) throws IOException {
-    Files.createDirectories(location.incarnationFile().getParent());
+    FileTrees.createDurably(location.incarnationFile().getParent());
     if (context.cachesImages()) {
       group.state().setImageDirectory(location.directory().resolveSibling("images"));
     }

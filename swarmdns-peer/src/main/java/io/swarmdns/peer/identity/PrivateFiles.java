@@ -1,5 +1,6 @@
 package io.swarmdns.peer.identity;
 
+import io.swarmdns.system.FileTrees;
 import io.swarmdns.system.ShellCommand;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -71,11 +72,8 @@ public final class PrivateFiles {
 
   private static void syncDirectory(Path file) throws IOException {
     Path parent = file.toAbsolutePath().getParent();
-    if (parent == null) {
-      return;
-    }
-    try (FileChannel channel = FileChannel.open(parent, StandardOpenOption.READ)) {
-      channel.force(true);
+    if (parent != null) {
+      FileTrees.sync(parent);
     }
   }
 

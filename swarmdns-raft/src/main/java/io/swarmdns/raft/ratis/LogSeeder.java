@@ -4,6 +4,7 @@ import io.swarmdns.raft.log.LogMember;
 import io.swarmdns.raft.log.LogSnapshot;
 import io.swarmdns.raft.log.LogStateMachine;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +73,7 @@ public final class LogSeeder {
     }
     var directory = new LogDirectory(root, group);
     var _ = new SnapshotStore(directory).write(TERM, index, state);
-    Files.createDirectories(directory.current());
+    FileTrees.createDurably(directory.current());
     MetaFile.replace(
         directory.configuration(), RatisRecovery.entry(TERM, index + 1, self).toByteArray());
     MetaFile.write(directory.meta(), TERM);

@@ -1,6 +1,7 @@
 package io.swarmdns.raft.ratis;
 
 import io.swarmdns.raft.log.LogMember;
+import io.swarmdns.system.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -331,7 +332,7 @@ final class LogValidator {
     } else {
       throw lost(directory.meta() + ", which stores this node's term and vote, is corrupt");
     }
-    Files.createDirectories(directory.current());
+    FileTrees.createDurably(directory.current());
     MetaFile.write(directory.meta(), repaired);
     repairs.add("rebuilt the corrupt term and vote file with term " + repaired.term());
   }

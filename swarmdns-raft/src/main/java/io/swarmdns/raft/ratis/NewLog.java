@@ -3,7 +3,6 @@ package io.swarmdns.raft.ratis;
 import io.swarmdns.system.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import org.apache.ratis.server.protocol.TermIndex;
 
@@ -22,7 +21,7 @@ final class NewLog {
     var directory = new LogDirectory(options.directory(), options.group());
     var staging = directory.temporary();
     FileTrees.delete(staging);
-    createDurably(directory.log().toAbsolutePath());
+    FileTrees.createDurably(directory.log());
     Files.createDirectory(staging);
 
     // A standalone node holds no elections, so its log begins with the result of the first one.
@@ -40,18 +39,8 @@ final class NewLog {
     MetaFile.replace(
         directory.hardState(), new HardState(options.peerId(), last.getTerm(), "", last).bytes());
 
-    SnapshotStore.sync(staging);
+    FileTrees.sync(staging);
     Files.move(staging, directory.current(), StandardCopyOption.ATOMIC_MOVE);
-    SnapshotStore.sync(directory.log());
-  }
-
-  /// Creates a directory and its missing ancestors, so that they survive a power cut.
-  private static void createDurably(Path directory) throws IOException {
-    var parent = directory.getParent();
-    if (parent != null && !Files.isDirectory(directory)) {
-      createDurably(parent);
-      Files.createDirectories(directory);
-      SnapshotStore.sync(parent);
-    }
+    FileTrees.sync(directory.log());
   }
 }

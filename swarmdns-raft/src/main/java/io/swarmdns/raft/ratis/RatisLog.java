@@ -14,9 +14,9 @@ import io.swarmdns.raft.log.ReplicatedLog;
 import io.swarmdns.raft.log.SavedSnapshot;
 import io.swarmdns.raft.log.WriteDelay;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.FileTrees;
 import io.swarmdns.system.TaskFailure;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +57,7 @@ public final class RatisLog implements ReplicatedLog {
     } else if (!directory.exists()) {
       throw new LogLostException(directory.log(), "it does not exist");
     }
-    Files.createDirectories(directory.storage());
+    FileTrees.createDurably(directory.storage());
     this.events = new LogEvents(options.peerId());
     this.leadership = new LeadershipTracker(events);
     try {

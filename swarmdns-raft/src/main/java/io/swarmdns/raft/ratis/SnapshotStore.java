@@ -7,11 +7,9 @@ import io.swarmdns.system.FileTrees;
 import io.swarmdns.system.ProblemMarkers;
 import java.io.File;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -52,7 +50,7 @@ final class SnapshotStore implements StateMachineStorage {
   synchronized void copyLogAside() throws IOException {
     var copy = directory.copyAside();
     syncTree(copy);
-    sync(directory.root());
+    FileTrees.sync(directory.root());
     LOG.error(
         "the leader's snapshot lacks committed entries of this node; the log was copied to {}",
         copy);
@@ -131,7 +129,7 @@ final class SnapshotStore implements StateMachineStorage {
   /// Writes a snapshot and adds it to the store. It becomes the newest snapshot, unless a newer one
   /// has arrived from the leader in the meantime.
   SnapshotFile write(long term, long index, LogSnapshot content) throws IOException {
-    Files.createDirectories(directory.temporary());
+    FileTrees.createDurably(directory.temporary());
     var temporary = directory.temporary().resolve("writing-" + name(term, index));
     try {
       var written = SnapshotFile.write(temporary, term, index, content);
@@ -142,10 +140,10 @@ final class SnapshotStore implements StateMachineStorage {
   }
 
   private synchronized SnapshotFile add(SnapshotFile written, Path temporary) throws IOException {
-    Files.createDirectories(directory.snapshots());
+    FileTrees.createDurably(directory.snapshots());
     var path = directory.snapshots().resolve(name(written.term(), written.index()));
     Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);
-    sync(directory.snapshots());
+    FileTrees.sync(directory.snapshots());
     var files = new ArrayList<>(newestFirst);
     files.removeIf(file -> file.path().equals(path));
     files.add(written.at(path));
@@ -155,7 +153,7 @@ final class SnapshotStore implements StateMachineStorage {
 
   /// Syncs the snapshots that Ratis has received. Each is in a temporary directory of its own.
   void syncReceived() throws IOException {
-    Files.createDirectories(directory.temporary());
+    FileTrees.createDurably(directory.temporary());
     try (var received = Files.newDirectoryStream(directory.temporary(), Files::isDirectory)) {
       for (var path : received) {
         syncTree(path);
@@ -167,19 +165,12 @@ final class SnapshotStore implements StateMachineStorage {
   /// right after the renaming, without a callback in between. That is safe on file systems that
   /// persist directory operations in order, such as ext4 and XFS.
   void syncInstalled() throws IOException {
-    sync(directory.log());
+    FileTrees.sync(directory.log());
   }
 
   private static void syncTree(Path root) throws IOException {
     for (var path : FileTrees.bottomUp(root)) {
-      sync(path);
-    }
-  }
-
-  /// Syncs a file or a directory to disk.
-  static void sync(Path path) throws IOException {
-    try (var channel = FileChannel.open(path, StandardOpenOption.READ)) {
-      channel.force(true);
+      FileTrees.sync(path);
     }
   }
 
