@@ -40,6 +40,7 @@ import java.io.IOException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -157,7 +158,7 @@ public final class LocalGroup implements AutoCloseable {
   ///
   /// @param retiredIncarnation the highest incarnation of earlier assignments, or 0
   public void open(int retiredIncarnation) throws IOException {
-    FileTrees.createDurably(location.incarnationFile().getParent());
+    FileTrees.createDurably(Objects.requireNonNull(location.incarnationFile().getParent()));
     if (context.cachesImages()) {
       group.state().setImageDirectory(location.directory().resolveSibling("images"));
     }
