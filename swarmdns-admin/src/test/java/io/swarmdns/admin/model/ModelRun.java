@@ -29,7 +29,7 @@ record ModelRun(long seed, Path directory, ClusterCa authority, Set<Enum<?>> see
             .toList());
   }
 
-  /// Fails with the seed and a shortened sequence.
+  /// Fails with the seed, the original cause and a shortened sequence, whose cause can differ.
   void check() throws Exception {
     var random = new SplittableRandom(seed);
     var mixture = ModelOperation.mixture(random);
@@ -54,10 +54,12 @@ record ModelRun(long seed, Path directory, ClusterCa authority, Set<Enum<?>> see
       var steps =
           shortest.draws().stream().map(draw -> draw.operation() + ":" + draw.seed()).toList();
       throw new AssertionError(
-          "seed %d with %s:%s%n%s%nfor rare-sequences.txt: %d %s"
+          "seed %d with %s failed at step %d: %s%nshortened to:%s%n%s%nfor rare-sequences.txt: %d %s"
               .formatted(
                   seed,
                   thresholds(),
+                  failure.get().draws().size(),
+                  failure.get().cause(),
                   shortest.trace(),
                   shortest.cause(),
                   seed,

@@ -52,7 +52,7 @@ record SeededRuns(int seedsInCi, Path directory) {
                 run.run(seed, Files.createTempDirectory(directory, "run"), authority, trace));
           } catch (Exception | AssertionError e) {
             failures.add(() -> {
-              throw new AssertionError("seed %d:%s%n%s".formatted(seed, trace, e), e);
+              throw new AssertionError("seed %d failed: %s%s".formatted(seed, e, trace), e);
             });
           }
         });

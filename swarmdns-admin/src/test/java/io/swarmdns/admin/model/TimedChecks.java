@@ -30,6 +30,9 @@ final class TimedChecks {
 
   private static final Set<String> STEPS = Set.of("lowers", "switches", "reverted", "restores");
 
+  /// On a busy machine, the call to the other node can time out.
+  private static final int LIST_ATTEMPTS = 3;
+
   private final ModelCluster cluster;
 
   /// The records at the own names of timed changes after the previous operation, by zone.
@@ -42,17 +45,12 @@ final class TimedChecks {
     this.cluster = cluster;
   }
 
+  /// Does not ask the node to catch up, because that wait has a timeout in real time, which a busy
+  /// machine can exceed. Every copy of a log applies an entry before the entry is acknowledged.
   static Data read(ModelCluster cluster, String id, RRsetKey key) {
     var request =
         ReadZoneRequest.newBuilder().setOrigin(id).setOwner(key.owner()).setType(key.type());
-    var rrsets =
-        cluster
-            .holder()
-            .node
-            .admin()
-            .readZone(request.setCurrent(true).build())
-            .next()
-            .getRrsetsList();
+    var rrsets = cluster.holder().node.admin().readZone(request.build()).next().getRrsetsList();
     return rrsets.isEmpty()
         ? Data.NONE
         : new Data(
@@ -67,15 +65,21 @@ final class TimedChecks {
   }
 
   static List<TimedChangeInfo> list(ModelCluster cluster) {
-    return Step.all(
-            cluster
-                .node("n1")
-                .node
-                .admin()
-                .listTimedChanges(ListTimedChangesRequest.getDefaultInstance()))
-        .stream()
-        .flatMap(list -> list.getChangesList().stream())
-        .toList();
+    for (int attempt = 1; ; attempt++) {
+      var pieces =
+          Step.all(
+              cluster
+                  .node("n1")
+                  .node
+                  .admin()
+                  .listTimedChanges(ListTimedChangesRequest.getDefaultInstance()));
+      var unreachable =
+          pieces.stream().flatMap(it -> it.getUnreachableGroupsList().stream()).toList();
+      if (unreachable.isEmpty()) {
+        return pieces.stream().flatMap(it -> it.getChangesList().stream()).toList();
+      }
+      assertTrue(attempt < LIST_ATTEMPTS, "the list of timed changes lacks groups " + unreachable);
+    }
   }
 
   /// Returns the ID and the event of each edit of a timed change in a zone's history.
