@@ -3,6 +3,7 @@ package io.swarmdns.server.it.access;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.server.it.Swarmctl;
 import io.swarmdns.server.it.TestCluster;
@@ -62,6 +63,8 @@ class RevocationReplayIT {
             return node.isReady();
           });
       assertEquals("REFUSED", transfer(secondary));
+      var refusal = Swarmctl.run(command).text();
+      assertTrue(refusal.contains("revoked"), refusal);
     }
   }
 
