@@ -32,6 +32,7 @@ test("the deletion of a busy name in a protected zone needs an override", async 
 
 test("a dangling record is shown in its row and in the zone list", async () => {
   await click(/^Delete www AAAA /);
+  await see("The guard in-use refuses this change.");
   await click("Commit");
   await see("needed by blog.safe.example. CNAME", page.getByRole("dialog"));
   await page.getByLabel("Override in-use").check();
