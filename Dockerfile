@@ -1,7 +1,7 @@
 # A container image for one SwarmDNS node, including a Java runtime. By default, the archive is built from
 # this directory. If no Maven repository is reachable, pass an archive from scripts/package instead:
 #   docker build --build-arg BUILD_IMAGE=docker.io/library/debian:12-slim \
-#     --build-arg ARCHIVE=swarmdns-dist/target/packages/swarmdns-0.4.0-linux-x86_64.tar.gz .
+#     --build-arg ARCHIVE=swarmdns-dist/target/packages/swarmdns-0.5.0-linux-x86_64.tar.gz .
 # BASE_IMAGE can be any image with bash and glibc. If the archive has no Java runtime, the JDK of BUILD_IMAGE
 # is copied. The names include the registry, because Podman has no default registry.
 ARG BASE_IMAGE=docker.io/library/debian:12-slim

@@ -14,7 +14,7 @@ x-cluster: &cluster
   SWARMDNS_API_TLS: never
 
 x-image: &image
-  image: swarmdns:0.4.0
+  image: swarmdns:0.5.0
   # The image is in no registry; the service n1 builds it.
   pull_policy: never
 

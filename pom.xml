@@ -39,7 +39,7 @@
 
   <properties>
     <!-- The version of the jars, packages, chart and image. Change it with scripts/version. -->
-    <revision>0.4.0</revision>
+    <revision>0.5.0</revision>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>

@@ -5,7 +5,7 @@
 . scripts/lib/test-tools.sh
 
 # shellcheck disable=SC2034 # used by the scripts that source this file
-readonly LAST_RELEASE=ff01bc7b # 0.3.0
+readonly LAST_RELEASE=791feb86 # 0.4.0
 readonly THIS_BUILD=$PWD/target/soak/this
 readonly OTHER_BUILD=$PWD/target/soak/other
 

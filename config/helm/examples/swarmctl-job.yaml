@@ -16,7 +16,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: swarmctl
-          image: swarmdns:0.4.0
+          image: swarmdns:0.5.0
           command: [swarmctl, "--server=swarmdns-headless:7530", --identity=/identity/identity.pem]
           args: [zone, list]
           securityContext:

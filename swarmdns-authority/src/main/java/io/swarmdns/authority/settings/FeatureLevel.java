@@ -148,8 +148,11 @@ public final class FeatureLevel {
   /// The zone defaults and catalog templates can have new zones signed.
   public static final int DEFAULT_SIGNING = 13;
 
+  /// The outcomes of a zone's recent requests move with the zone to another placement group.
+  public static final int MOVED_OUTCOMES = 14;
+
   /// The highest feature level that this build supports.
-  public static final int CURRENT = 13;
+  public static final int CURRENT = 14;
 
   private FeatureLevel() {}
 
