@@ -2,6 +2,9 @@ package io.swarmdns.admin;
 
 import static io.swarmdns.testkit.time.AlwaysTrustedClock.trustedAt;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.google.protobuf.TextFormat;
 import io.swarmdns.authority.settings.RetentionTime;
@@ -11,14 +14,18 @@ import io.swarmdns.proto.Setting;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Tests when the keys and pools of a deleted zone expire.
 class DeletedZoneExpiryTest {
   private static final long NOW = Duration.ofDays(20_000).toMillis();
-  private static final Duration BACKUPS_KEPT = Duration.ofDays(100);
+  private static final String VERIFIED = "verified: true read_millis: " + NOW;
+  private static final String KEEPS_100_DAYS = keeping(100, "");
 
   private final DeletedZoneExpiry expiry =
       new DeletedZoneExpiry(RetentionTime.start(NOW, NOW), trustedAt(NOW));
@@ -35,11 +42,6 @@ class DeletedZoneExpiryTest {
               "key {kind: DELEGATION name: 'b.a.test.'} delegation {parent: 'a.test.' stage: REMOVING}";
           case "saved" -> "key {kind: SAVED_GROUP name: '0'} saved_group {}";
           case "recipient" -> "key {kind: BACKUP_RECIPIENT name: 'alice'} backup_recipient {}";
-          case "outdated" ->
-              "key {kind: VAULT_STATE name: 'n1'} vault_state {holder: 'n1' outdated_since_millis: %d}"
-                  .formatted(NOW - Duration.ofDays(300).toMillis());
-          case "level13" -> "key {kind: FEATURE_LEVEL} feature_level: 13";
-          case "node" -> "key {kind: NODE name: 'n2'} node {role: PRIMARY}";
           case "failing" -> "key {kind: UNSAVED_GROUP name: '0'} unsaved_group {why: 'disk full'}";
           default -> throw new IllegalArgumentException(name);
         };
@@ -49,6 +51,23 @@ class DeletedZoneExpiryTest {
   private static Setting retained(String name, int days) throws TextFormat.ParseException {
     long sinceMillis = NOW - Duration.ofDays(days).toMillis();
     return setting(name).toBuilder().setRetainedSinceMillis(sinceMillis).build();
+  }
+
+  private static String keeping(int days, String more) {
+    return " configuration {kept_millis: %d %s}".formatted(Duration.ofDays(days).toMillis(), more);
+  }
+
+  private static Setting node(String name, String role) throws TextFormat.ParseException {
+    return TextFormat.parse(
+        "key {kind: NODE name: '%s'} node {role: %s}".formatted(name, role), Setting.class);
+  }
+
+  /// Returns whether a setting expires in a cluster whose node `n1` has a verified vault.
+  private boolean expires(Setting setting, List<Setting> others) throws TextFormat.ParseException {
+    var all = new ArrayList<>(others);
+    all.addAll(
+        List.of(setting, node("n1", "PRIMARY"), vaultState("n1", VERIFIED + KEEPS_100_DAYS)));
+    return expiry.settings(Settings.of(all)).equals(List.of(setting));
   }
 
   @ParameterizedTest
@@ -62,60 +81,82 @@ class DeletedZoneExpiryTest {
     "removing, 32, recipient,              false",
     "keys,   131, recipient saved,         false",
     "keys,   132, recipient saved,         true",
-    "keys,   132, saved node,              true",
-    "keys,   132, saved node level13,      false",
-    "keys,   32,  node level13,            true",
-    "keys,   331, recipient saved outdated, false",
-    "keys,   332, recipient saved outdated, true",
     "keys,   132, recipient saved failing, false"
   })
   void aSettingExpiresIfNeitherAnUndeleteNorABackupNeedsIt(
       String name, int ageDays, String backups, boolean expires) throws Exception {
-    var setting = retained(name, ageDays);
-    var all = new ArrayList<>(List.of(setting));
+    var others = new ArrayList<Setting>();
     for (var other : backups.split(" ", -1)) {
-      all.add(setting(other));
+      others.add(setting(other));
     }
 
-    assertEquals(
-        expires ? List.of(setting) : List.of(),
-        expiry.settings(Settings.of(all), BACKUPS_KEPT, List.of()));
+    assertEquals(expires, expires(retained(name, ageDays), others));
   }
 
-  /// The vault of node `n2` is always verified. The other vault is called `other`.
+  /// The states of a second vault, and whether they let keys expire that are 132 days old.
+  static Stream<Arguments> states() {
+    long dayMillis = Duration.ofDays(1).toMillis();
+    return Stream.of(
+        arguments("", false),
+        arguments("verified: true", false),
+        arguments("read_millis: " + NOW, false),
+        arguments(VERIFIED, true),
+        arguments(VERIFIED + " failure: 'unreachable'", false),
+        arguments("verified: true read_millis: " + (NOW - 131 * dayMillis), true),
+        arguments("verified: true read_millis: " + (NOW - 133 * dayMillis), false),
+        arguments(VERIFIED + " outdated_since_millis: " + (NOW - 100 * dayMillis), true),
+        arguments(VERIFIED + " outdated_since_millis: " + (NOW - 101 * dayMillis), false));
+  }
+
   @ParameterizedTest
-  @CsvSource({
-    // kind of the other vault, its recorded state, expires
-    "external, ,                              false",
-    "external, failure: \"unreachable\",      false",
-    "external, verified: true,                false",
-    "external, verified: true read_millis: 1, true",
-    "PRIMARY,  ,                              false",
-    "BACKUP,   read_millis: 1,                false",
-    "BACKUP,   verified: true read_millis: 1, true",
-    "WITNESS,  ,                              true",
-    "removed,  ,                              true",
-    "removed,  failure: \"unreachable\",      true"
-  })
-  void everyConfiguredVaultMustHaveBeenVerified(
-      String kind, @Nullable String state, boolean expires) throws Exception {
-    var keys = retained("keys", 132);
-    var all = new ArrayList<>(List.of(keys, setting("saved"), setting("level13"), setting("node")));
-    all.add(vaultState("n2", "verified: true read_millis: 1"));
-    if (state != null) {
-      all.add(vaultState("other", state));
-    }
-    var external = new ArrayList<String>();
-    if (kind.equals("external")) {
-      external.add("other");
-    } else if (!kind.equals("removed")) {
-      String node = "key {kind: NODE name: 'other'} node {role: %s}".formatted(kind);
-      all.add(TextFormat.parse(node, Setting.class));
+  @MethodSource("states")
+  void theVaultOfEveryNodeCounts(String state, boolean expires) throws Exception {
+    var others =
+        List.of(setting("saved"), node("n2", "BACKUP"), vaultState("n2", state + KEEPS_100_DAYS));
+
+    assertEquals(expires, expires(retained("keys", 132), others));
+  }
+
+  @ParameterizedTest
+  @MethodSource("states")
+  void anExternalVaultOfOneNodeCounts(String state, boolean expires) throws Exception {
+    var others = new ArrayList<>(List.of(setting("saved"), node("n2", "PRIMARY")));
+    others.add(vaultState("n2", VERIFIED + keeping(100, "external_vaults: '/mnt'")));
+    if (!state.isEmpty()) {
+      others.add(vaultState("/mnt", state));
     }
 
-    assertEquals(
-        expires ? List.of(keys) : List.of(),
-        expiry.settings(Settings.of(all), BACKUPS_KEPT, external));
+    assertEquals(expires, expires(retained("keys", 132), others));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"231, false", "232, true"})
+  void theLongestRetentionOfAnyNodeCounts(int ageDays, boolean expires) throws Exception {
+    var others =
+        List.of(
+            setting("saved"), node("n2", "BACKUP"), vaultState("n2", VERIFIED + keeping(200, "")));
+
+    assertEquals(expires, expires(retained("keys", ageDays), others));
+  }
+
+  @Test
+  void nothingExpiresWhileTheConfigurationOfANodeIsUnknown() throws Exception {
+    var others = new ArrayList<>(List.of(setting("saved"), node("n2", "PRIMARY")));
+    assertFalse(expires(retained("keys", 999), others));
+
+    others.add(vaultState("n2", VERIFIED));
+    assertFalse(expires(retained("keys", 999), others));
+  }
+
+  @Test
+  void witnessesAndRemovedVaultsDoNotCount() throws Exception {
+    var others =
+        List.of(
+            setting("saved"),
+            node("n2", "WITNESS"),
+            vaultState("removed", "failure: 'unreachable'"));
+
+    assertTrue(expires(retained("keys", 132), others));
   }
 
   private static Setting vaultState(String holder, String fields) throws TextFormat.ParseException {
@@ -130,8 +171,7 @@ class DeletedZoneExpiryTest {
   void theRetentionOfADeletedZonesSettingStartsOnce(String name, boolean starts) throws Exception {
     var unstamped = setting(name);
 
-    assertEquals(
-        List.of(), expiry.settings(Settings.of(List.of(unstamped)), BACKUPS_KEPT, List.of()));
+    assertEquals(List.of(), expiry.settings(Settings.of(List.of(unstamped))));
     assertEquals(starts ? retained(name, 0) : unstamped, expiry.stamped(unstamped));
     assertEquals(retained(name, 5), expiry.stamped(retained(name, 5)));
   }

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
 import io.grpc.Status;
+import io.swarmdns.authority.settings.BackupProgress;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.RetentionTime;
 import io.swarmdns.authority.settings.Settings;
@@ -23,6 +24,7 @@ import io.swarmdns.peer.identity.ClusterCa;
 import io.swarmdns.proto.Role;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.VaultState;
 import io.swarmdns.system.TaskMonitor;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -32,7 +34,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -49,7 +50,7 @@ class RetentionJobTest {
   private final AtomicLong aheadMillis = new AtomicLong();
   private final TestCluster cluster = new TestCluster(AUTHORITY, aheadMillis);
   private long monotonicNanos;
-  private Supplier<Duration> backupsKept = () -> Duration.ofDays(100);
+  private boolean isGroupLookupFailing;
   private TestNode n1;
   private TestNode n2;
   private ClockMonitor clock;
@@ -73,11 +74,14 @@ class RetentionJobTest {
         new RetentionJob(
             "n1",
             n1.context.rootGroup(),
-            n1.context.groups(),
+            number -> {
+              if (isGroupLookupFailing) {
+                throw Status.UNAVAILABLE.asRuntimeException();
+              }
+              return n1.context.groups().apply(number);
+            },
             clock,
-            new SecureRandom(),
-            () -> backupsKept.get(),
-            List.of());
+            new SecureRandom());
     startJob();
   }
 
@@ -155,6 +159,17 @@ class RetentionJobTest {
     poll();
   }
 
+  private void recordVault(String node, Duration kept) throws Exception {
+    var state =
+        VaultState.newBuilder().setHolder(node).setVerified(true).setReadMillis(clock.millis());
+    state.getConfigurationBuilder().setKeptMillis(kept.toMillis());
+    n1.set(
+        Setting.newBuilder()
+            .setKey(BackupProgress.vaultStateKey(node))
+            .setVaultState(state)
+            .build());
+  }
+
   private List<Setting> keys() {
     return List.copyOf(n1.state.settings().all(Kind.DELETED_ZONE_KEYS));
   }
@@ -175,16 +190,13 @@ class RetentionJobTest {
   })
   void remainsExpireIfNeitherAnUndeleteNorABackupNeedsThem(
       int days, boolean hasBackups, String remains) throws Exception {
-    if (hasBackups) {
-      set("key {kind: SAVED_GROUP name: '0'} saved_group {}");
-      for (String vault : List.of("n1", "n2")) {
-        set(
-            "key {kind: VAULT_STATE name: '%s'} vault_state {holder: '%s' verified: true read_millis: 1}"
-                .formatted(vault, vault));
-      }
-    }
     deleteZones();
     age(days);
+    if (hasBackups) {
+      set("key {kind: SAVED_GROUP name: '0'} saved_group {}");
+      recordVault("n1", Duration.ofDays(1));
+      recordVault("n2", Duration.ofDays(100));
+    }
 
     poll();
 
@@ -320,16 +332,13 @@ class RetentionJobTest {
   void aFailedSweepIsReportedAndRetried() throws Exception {
     deleteZones();
     age(40);
-    backupsKept =
-        () -> {
-          throw Status.UNAVAILABLE.asRuntimeException();
-        };
+    isGroupLookupFailing = true;
     var monitor = new TaskMonitor("retention");
     monitor.run(this::poll);
     assertTrue(monitor.isFailing());
-    assertEquals("keys", remains());
+    assertEquals("zone0 zone2 keys", remains());
 
-    backupsKept = () -> Duration.ZERO;
+    isGroupLookupFailing = false;
     poll();
 
     assertEquals("", remains());

@@ -10,6 +10,7 @@ import io.swarmdns.proto.SignerKeys;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /// Fetches a vault's missing objects from other vaults.
@@ -41,7 +42,7 @@ public final class Completion {
   /// @return the objects that no other vault could provide
   /// @throws io.swarmdns.backup.vault.VaultFullException if the vault has no space for the objects
   public List<ObjectName> mend() throws IOException, InterruptedException {
-    var repair = new Repair(vault, inspector.readChanges(), sources);
+    var repair = new Repair(vault, inspector.readChanges(), sources, Set.of());
     for (ObjectName name : vault.aside()) {
       var _ = repair.obtain(name);
     }
@@ -59,7 +60,7 @@ public final class Completion {
   public int inherit(int group, Keeping keeping, long nowSeconds)
       throws IOException, InterruptedException {
     Predicate<ObjectName> isOfGroup = name -> name.text().startsWith(ObjectName.points(group));
-    var repair = new Repair(vault, inspector.readChanges(), sources);
+    var repair = new Repair(vault, inspector.readChanges(), sources, Set.of());
     var points =
         repair.knownPoints(isOfGroup).values().stream()
             .map(Verdict.Point::metadata)

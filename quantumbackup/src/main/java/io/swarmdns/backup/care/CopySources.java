@@ -15,10 +15,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Fetches verified copies of objects from other vaults. It remembers the verified restore points,
-/// and the copies that are damaged or foreign, so that they are not downloaded again. Not
-/// thread-safe.
+/// Fetches verified copies of objects from other vaults, and from the earlier versions that a
+/// bucket keeps. It remembers the verified restore points, and the copies that are damaged or
+/// foreign, so that they are not downloaded again. Not thread-safe.
 final class CopySources {
+  /// Stands for the vault under repair. No other vault has an empty name.
+  private static final String TARGET = "";
+
   private final SignerKeys signer;
   private final Pace pace;
   private final Map<ObjectName, Verdict.Point> points = new HashMap<>();
@@ -88,19 +91,58 @@ final class CopySources {
         continue;
       }
       try {
-        byte[] bytes = source.getValue().read(name, ObjectName.OBJECT_BYTES_MAX);
-        pace.take(bytes.length);
-        var verdict = Verdict.of(name, bytes, signer);
-        if (verdict.isIntact()) {
-          return Optional.of(new Copy(bytes, verdict));
+        var copy = readCurrent(source.getValue(), name);
+        if (copy.isEmpty()) {
+          copy = readEarlier(source.getValue(), location);
         }
-        rejected.add(location);
-      } catch (DamagedObjectException _) {
-        rejected.add(location);
+        if (copy.isPresent()) {
+          return copy;
+        }
       } catch (IOException _) {
         // The next run tries this vault again.
       }
     }
     return Optional.empty();
+  }
+
+  /// Returns an intact earlier version of a defective object in the vault under repair.
+  Optional<Copy> fetchEarlier(Vault target, ObjectName name) throws InterruptedException {
+    var location = new Location(TARGET, name);
+    try {
+      return rejected.contains(location) ? Optional.empty() : readEarlier(target, location);
+    } catch (IOException _) {
+      return Optional.empty(); // The next run tries again.
+    }
+  }
+
+  /// Returns an empty result if the object is damaged or foreign.
+  private Optional<Copy> readCurrent(Vault vault, ObjectName name)
+      throws IOException, InterruptedException {
+    try {
+      return verify(name, vault.read(name, ObjectName.OBJECT_BYTES_MAX));
+    } catch (DamagedObjectException _) {
+      return Optional.empty();
+    }
+  }
+
+  /// This is the last attempt for a location, which is rejected if it has no intact version.
+  private Optional<Copy> readEarlier(Vault vault, Location location)
+      throws IOException, InterruptedException {
+    var intact =
+        vault.readEarlierVersion(
+            location.name,
+            ObjectName.OBJECT_BYTES_MAX,
+            bytes -> Verdict.of(location.name, bytes, signer).isIntact());
+    if (intact.isEmpty()) {
+      rejected.add(location);
+      return Optional.empty();
+    }
+    return verify(location.name, intact.get());
+  }
+
+  private Optional<Copy> verify(ObjectName name, byte[] bytes) throws InterruptedException {
+    pace.take(bytes.length);
+    var verdict = Verdict.of(name, bytes, signer);
+    return verdict.isIntact() ? Optional.of(new Copy(bytes, verdict)) : Optional.empty();
   }
 }

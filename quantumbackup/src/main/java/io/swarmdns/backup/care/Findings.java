@@ -51,6 +51,18 @@ final class Findings implements Inventory {
     return listed.values().stream().mapToLong(ListedObject::size).sum();
   }
 
+  /// Returns the listed size of an object that has a verdict.
+  long size(ObjectName name) {
+    return Objects.requireNonNull(listed.get(name)).size();
+  }
+
+  List<ObjectName> withIoError() {
+    return verdicts.keySet().stream()
+        .filter(
+            name -> verdicts.get(name) instanceof Verdict.Unreadable failure && failure.isIoError())
+        .toList();
+  }
+
   /// See [ListedObject#isHidden].
   boolean isHidden(ObjectName name) {
     var object = listed.get(name);

@@ -8,6 +8,7 @@ import io.swarmdns.system.ExceptionText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.security.DigestOutputStream;
 import java.util.HashMap;
@@ -51,7 +52,8 @@ final class Inspector {
   /// Makes the next inspection read an object.
   void suspect(ObjectName name) {
     known.put(
-        name, new Known(new ListedObject(0, 0, ""), new Verdict.Unreadable("it was not read")));
+        name,
+        new Known(new ListedObject(0, 0, ""), new Verdict.Unreadable("it was not read", false)));
   }
 
   private Findings inspect(NavigableMap<ObjectName, ListedObject> listed)
@@ -104,7 +106,8 @@ final class Inspector {
           attributes.isArchived()
               ? "it is in the storage class " + attributes.storageClass() + ": "
               : "";
-      return Optional.of(new Verdict.Unreadable(archived + ExceptionText.of(e)));
+      boolean isWithheld = attributes.isArchived() || e instanceof AccessDeniedException;
+      return Optional.of(new Verdict.Unreadable(archived + ExceptionText.of(e), !isWithheld));
     }
   }
 

@@ -190,7 +190,9 @@ final class LossAnalysis {
     var verdict = findings.verdicts().get(defect);
     return verdict == null
         ? !repair.refused().contains(defect)
-        : verdict instanceof Verdict.Damaged || verdict instanceof Verdict.Foreign;
+        : verdict instanceof Verdict.Damaged
+            || verdict instanceof Verdict.Foreign
+            || repair.hasLastingError(defect);
   }
 
   private String cause(ObjectName defect) {
@@ -201,7 +203,7 @@ final class LossAnalysis {
           case Verdict.Foreign _ -> "belongs to another cluster";
           case Verdict.Unattributed _ ->
               "is damaged, and may belong to another cluster (repair or delete it by hand)";
-          case Verdict.Unreadable(var error) -> "cannot be read (" + error + ")";
+          case Verdict.Unreadable(var error, var _) -> "cannot be read (" + error + ")";
           case Verdict.Data _, Verdict.Point _, Verdict.Segment _ -> "cannot be read";
         };
     var failure = repair.failures().get(defect);

@@ -35,6 +35,7 @@ final class Repair {
   private final OwnVault vault;
   private final CopySources sources;
   private final Findings findings;
+  private final Set<ObjectName> lastingErrors;
   private final Map<ObjectName, Verdict> verdicts;
   private final Set<ObjectName> stored = new LinkedHashSet<>();
 
@@ -44,7 +45,9 @@ final class Repair {
   private final Set<ObjectName> refused = new HashSet<>();
   private final List<IOException> writeFailures = new ArrayList<>();
 
-  Repair(OwnVault vault, Findings findings, CopySources sources) {
+  /// @param lastingErrors the unreadable objects that may be replaced; see [ReadFailures]
+  Repair(OwnVault vault, Findings findings, CopySources sources, Set<ObjectName> lastingErrors) {
+    this.lastingErrors = lastingErrors;
     this.vault = vault;
     this.findings = findings;
     this.sources = sources;
@@ -53,6 +56,10 @@ final class Repair {
 
   Set<ObjectName> stored() {
     return stored;
+  }
+
+  boolean hasLastingError(ObjectName name) {
+    return lastingErrors.contains(name);
   }
 
   Map<ObjectName, String> failures() {
@@ -188,7 +195,7 @@ final class Repair {
     boolean isProtected =
         verdict instanceof Verdict.Foreign
             || verdict instanceof Verdict.Unattributed
-            || verdict instanceof Verdict.Unreadable;
+            || (verdict instanceof Verdict.Unreadable && !hasLastingError(name));
     if (isProtected || failures.containsKey(name)) {
       return false;
     }
@@ -196,8 +203,15 @@ final class Repair {
       return refuse(name, writeFailures.getLast());
     }
     var copy = sources.fetch(name);
+    if (copy.isEmpty() && verdict != null) {
+      copy = sources.fetchEarlier(vault, name);
+    }
     if (copy.isEmpty()) {
       failures.put(name, NO_COPY);
+      return false;
+    }
+    if (verdict instanceof Verdict.Unreadable && mayHaveOtherWriter(name, copy.get())) {
+      failures.put(name, "it may belong to another cluster (repair or delete it by hand)");
       return false;
     }
     var references = copy.get().verdict().references();
@@ -223,6 +237,13 @@ final class Repair {
       return false;
     }
     return store(name, copy.get()) && isComplete;
+  }
+
+  /// A hash in the name determines the content. Any other name can also be used by another cluster,
+  /// or by a clone of this one.
+  private boolean mayHaveOtherWriter(ObjectName unreadable, CopySources.Copy copy) {
+    return unreadable.hash().isEmpty()
+        && (findings.isShared() || findings.size(unreadable) != copy.bytes().length);
   }
 
   /// Stores a deleted object again. A restore can read its earlier version, but a copy of the

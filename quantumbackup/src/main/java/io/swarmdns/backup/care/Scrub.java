@@ -63,7 +63,7 @@ public record Scrub(DirectoryVault vault, SignerKeys signer, Pace pace) {
       vault.putAside(name);
     }
     for (var object : findings.verdicts().entrySet()) {
-      if (object.getValue() instanceof Verdict.Unreadable(var cause)) {
+      if (object.getValue() instanceof Verdict.Unreadable(var cause, var _)) {
         throw new IOException("cannot read " + object.getKey() + ": " + cause);
       }
     }

@@ -9,6 +9,7 @@ import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.system.Internal;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,13 +23,15 @@ import java.util.stream.Collectors;
 /// thread-safe.
 ///
 /// A damaged object stays in place until a verified copy replaces it, so that a restore notices the
-/// damage. Unreadable objects, and objects that may be foreign, are never overwritten.
+/// damage. An unreadable object is replaced only after a lasting I/O error ([ReadFailures]).
+/// Objects that may be foreign are never overwritten.
 @Internal
 public final class VaultVerifier {
   private final OwnVault vault;
   private final SignerKeys signer;
   private final Pace pace;
   private final Inspector inspector;
+  private final ReadFailures readFailures;
   private CopySources sources;
 
   /// The optional steps of a run.
@@ -52,7 +55,8 @@ public final class VaultVerifier {
       Map<String, ? extends Vault> sources,
       Set<Step> steps) {}
 
-  /// @param damaged the objects that were found damaged, including those that were repaired
+  /// @param damaged the objects that were found damaged or with a lasting I/O error, including
+  ///   those that were repaired
   /// @param unreadable the number of objects that could not be read
   /// @param stored the objects that were copied from other vaults
   /// @param losses the backups that this vault alone cannot restore, newest first
@@ -86,6 +90,7 @@ public final class VaultVerifier {
     this.signer = signer;
     this.pace = pace;
     inspector = new Inspector(vault, signer, pace);
+    readFailures = new ReadFailures(vault);
     sources = new CopySources(signer, pace);
   }
 
@@ -99,10 +104,12 @@ public final class VaultVerifier {
   /// @throws IOException if the vault cannot be listed
   public Report run(Task task) throws IOException, InterruptedException {
     var findings = inspect(task);
-    var damaged = findings.withVerdict(Verdict.Damaged.class);
+    var lastingErrors = readFailures.record(findings);
+    var damaged = new ArrayList<>(findings.withVerdict(Verdict.Damaged.class));
+    damaged.addAll(lastingErrors);
 
     sources.use(task.sources);
-    var repair = new Repair(vault, findings, sources);
+    var repair = new Repair(vault, findings, sources, lastingErrors);
     for (var point : task.newest.keySet()) {
       var _ = repair.obtain(point);
     }

@@ -34,7 +34,9 @@ sealed interface Verdict {
   record Damaged() implements Verdict {}
 
   /// The object could not be read, so its state and its owner are unknown.
-  record Unreadable(String cause) implements Verdict {}
+  ///
+  /// @param isIoError false if the store withholds the object, for example because it is archived
+  record Unreadable(String cause, boolean isIoError) implements Verdict {}
 
   /// The object belongs to another cluster.
   record Foreign() implements Verdict {}

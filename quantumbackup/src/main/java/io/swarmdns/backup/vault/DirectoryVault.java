@@ -2,6 +2,7 @@ package io.swarmdns.backup.vault;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.system.Internal;
+import io.swarmdns.system.PageCache;
 import io.swarmdns.system.WritableDirectories;
 import java.io.IOException;
 import java.io.InputStream;
@@ -156,7 +157,7 @@ public final class DirectoryVault extends OwnVault {
   @Override
   public byte[] read(ObjectName name, int bytesMax) throws IOException {
     byte[] bytes;
-    try (var in = Files.newInputStream(path(name))) {
+    try (var in = open(name)) {
       bytes = in.readNBytes(bytesMax + 1);
     }
     if (bytes.length > bytesMax) {
@@ -167,11 +168,13 @@ public final class DirectoryVault extends OwnVault {
     return bytes;
   }
 
-  /// Opens an object's file without verifying its content.
+  /// Opens an object's file without verifying its content. Bypasses the page cache, which would
+  /// hide damage on the disk from every verification.
   ///
   /// @throws NoSuchFileException if the object does not exist
   @Override
   public InputStream open(ObjectName name) throws IOException {
+    PageCache.evict(path(name));
     return Files.newInputStream(path(name));
   }
 
@@ -204,7 +207,7 @@ public final class DirectoryVault extends OwnVault {
 
   @Override
   byte[] readPrefix(ObjectName name, int bytesMax) throws IOException {
-    try (var in = open(name)) {
+    try (var in = Files.newInputStream(path(name))) {
       return in.readNBytes(bytesMax);
     }
   }

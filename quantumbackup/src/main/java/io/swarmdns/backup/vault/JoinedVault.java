@@ -116,11 +116,8 @@ public record JoinedVault(List<Vault> vaults, Check check) implements Vault {
 
   /// Returns an intact earlier version of an object that was overwritten with invalid data.
   private Optional<byte[]> readEarlier(Vault vault, ObjectName name, int bytesMax) {
-    if (!(vault instanceof OwnVault own)) {
-      return Optional.empty();
-    }
     try {
-      return own.readEarlierVersion(name, bytesMax, bytes -> check.isGood(name, bytes));
+      return vault.readEarlierVersion(name, bytesMax, bytes -> check.isGood(name, bytes));
     } catch (IOException e) {
       return Optional.empty(); // the error of the current version is reported
     }

@@ -5,8 +5,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.NavigableMap;
-import java.util.Optional;
-import java.util.function.Predicate;
 
 /// A vault that this process accesses directly and maintains. Its delete operations are
 /// package-private, so that only [Retention] removes objects through this type.
@@ -23,6 +21,7 @@ public abstract sealed class OwnVault implements Vault permits DirectoryVault, S
   /// Opens an object without verifying its content. The stream can end early without an error.
   ///
   /// @throws java.nio.file.NoSuchFileException if the object does not exist
+  /// @throws java.nio.file.AccessDeniedException if the store refuses to supply the object
   @Internal
   public abstract InputStream open(ObjectName name) throws IOException;
 
@@ -78,14 +77,6 @@ public abstract sealed class OwnVault implements Vault permits DirectoryVault, S
   @Internal
   public LockStatus lockStatus(ObjectName name) throws IOException {
     return LockStatus.UNLOCKED;
-  }
-
-  /// Reads an earlier version of an overwritten object, if the vault keeps versions.
-  ///
-  /// @param isGood tests whether a version is the intact original
-  Optional<byte[]> readEarlierVersion(ObjectName name, int bytesMax, Predicate<byte[]> isGood)
-      throws IOException {
-    return Optional.empty();
   }
 
   /// Deletes unfinished objects that were last written before the given time. Their writers are

@@ -3,6 +3,8 @@ package io.swarmdns.backup.vault;
 import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.security.MessageDigest;
 import java.util.ArrayList;
@@ -23,6 +25,7 @@ import software.amazon.awssdk.services.s3.model.ChecksumMode;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
+import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /// A vault in a bucket of an S3-compatible store. Where supported, the store verifies the checksum
 /// of each upload and refuses to overwrite existing objects. Thread-safe.
@@ -91,13 +94,23 @@ public final class S3Vault extends OwnVault {
   @Internal
   @Override
   public InputStream open(ObjectName name) throws IOException {
-    return find(
-        name,
-        version ->
-            bucket
-                .client()
-                .getObject(request ->
-                    request.bucket(bucket.name()).key(bucket.key(name)).versionId(version)));
+    try {
+      return find(
+          name,
+          version ->
+              bucket
+                  .client()
+                  .getObject(request ->
+                      request.bucket(bucket.name()).key(bucket.key(name)).versionId(version)));
+    } catch (IOException e) {
+      if (e.getCause() instanceof S3Exception answer
+          && answer.statusCode() == HttpURLConnection.HTTP_FORBIDDEN) {
+        var denied = new AccessDeniedException(null, null, e.getMessage());
+        denied.initCause(answer);
+        throw denied;
+      }
+      throw e;
+    }
   }
 
   /// Returns whether an object can be read, if necessary from an earlier version.
@@ -194,13 +207,16 @@ public final class S3Vault extends OwnVault {
 
   /// Searches an object's versions for an intact one. In a versioned bucket, overwriting an object
   /// only hides the earlier version.
+  @Internal
   @Override
-  Optional<byte[]> readEarlierVersion(ObjectName name, int bytesMax, Predicate<byte[]> isGood)
-      throws IOException {
+  public Optional<byte[]> readEarlierVersion(
+      ObjectName name, int bytesMax, Predicate<byte[]> isGood) throws IOException {
     for (var version : versions.contents(name)) {
-      byte[] bytes = bucket.call(() -> fetch(name, version.id(), bytesMax));
-      if (bytes.length <= bytesMax && isGood.test(bytes)) {
-        return Optional.of(bytes);
+      if (!version.isLatest()) {
+        byte[] bytes = bucket.call(() -> fetch(name, version.id(), bytesMax));
+        if (bytes.length <= bytesMax && isGood.test(bytes)) {
+          return Optional.of(bytes);
+        }
       }
     }
     return Optional.empty();

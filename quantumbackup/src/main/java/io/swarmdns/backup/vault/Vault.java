@@ -1,9 +1,12 @@
 package io.swarmdns.backup.vault;
 
+import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /// A store for backup objects, which are written once and never modified. Implementations are
 /// thread-safe, and their methods block.
@@ -37,6 +40,15 @@ public interface Vault {
   /// @throws java.nio.file.NoSuchFileException if the object does not exist
   /// @throws IOException if the hash does not match, or the object is larger than `bytesMax`
   byte[] read(ObjectName name, int bytesMax) throws IOException;
+
+  /// Reads the newest intact earlier version of an overwritten object, if the vault keeps versions.
+  ///
+  /// @param isGood tests whether a version is the intact original
+  @Internal
+  default Optional<byte[]> readEarlierVersion(
+      ObjectName name, int bytesMax, Predicate<byte[]> isGood) throws IOException {
+    return Optional.empty();
+  }
 
   /// Stores an object. The object is durable when this method returns.
   ///

@@ -1,5 +1,6 @@
 package io.swarmdns.backup.care;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -19,24 +20,32 @@ import io.swarmdns.backup.vault.BackupAges;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.Keeping;
 import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.backup.vault.OwnVault;
 import io.swarmdns.backup.vault.RetentionPolicy;
 import io.swarmdns.backup.vault.Room;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.backup.vault.VersionedStore;
 import io.swarmdns.proto.JournalEntry;
+import io.swarmdns.testkit.fault.Faults;
+import io.swarmdns.testkit.fault.Faults.Operation;
+import io.swarmdns.testkit.fault.FaultyFileSystem;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -186,8 +195,160 @@ class VaultVerifierTest {
     assertEquals(List.of(NEWEST, EXPIRED), lost());
   }
 
+  /// Verifies the vault through a file system in which the selected calls fail.
+  private void injectFaults(Faults faults) {
+    var files = new FaultyFileSystem(faults, InstantSource.system());
+    verifier =
+        new VaultVerifier(
+            new DirectoryVault(files.wrap(vault.directory())), SIGNER.keys(), Pace.NONE);
+  }
+
+  /// Makes an object unreadable until its file is replaced.
+  private void addBadSector(ObjectName name) {
+    var bad = fileKey(name);
+    injectFaults((operation, path) ->
+        operation == Operation.READ && path.endsWith(name.text()) && fileKey(name).equals(bad));
+  }
+
+  private Object fileKey(ObjectName name) {
+    try {
+      return Files.readAttributes(file(name), BasicFileAttributes.class).fileKey();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /// Reads everything once, and then verifies the changes.
+  private VaultVerifier.Report runRepeatedly(int runs, Map<String, Vault> sources)
+      throws Exception {
+    var report = run(sources, Step.READ_ALL);
+    for (int i = 1; i < runs; i++) {
+      assertEquals(List.of(), report.stored());
+      report = run(sources);
+    }
+    return report;
+  }
+
   @Test
-  void anUnreadableObjectIsReportedButNotReplaced() throws Exception {
+  void everyObjectWithALastingIoErrorIsReplaced() throws Exception {
+    for (var name : vault.list("")) {
+      addBadSector(name);
+
+      var report = runRepeatedly(ReadFailures.RUNS_MIN, Map.of("copy", copy));
+
+      assertEquals(List.of(name), report.stored());
+      assertEquals(List.of(), report.losses());
+      assertSameAsCopy();
+    }
+  }
+
+  @Test
+  void aLastingIoErrorWithoutACopyKeepsTheObjectAndRequestsABackup() throws Exception {
+    addBadSector(objectsOf(NEWEST).getLast());
+
+    var report = runRepeatedly(ReadFailures.RUNS_MIN, Map.of());
+
+    assertTrue(report.losses().getFirst().needsNewBackup());
+    assertSameAsCopy();
+  }
+
+  @Test
+  void transientErrorsDoNotAddUp() throws Exception {
+    var isFailing = new AtomicBoolean();
+    injectFaults((operation, path) ->
+        isFailing.get() && operation == Operation.READ && path.endsWith(NEWEST.text()));
+
+    for (int i = 0; i < ReadFailures.RUNS_MIN; i++) {
+      isFailing.set(true);
+      assertEquals(
+          List.of(), runRepeatedly(ReadFailures.RUNS_MIN - 1, Map.of("copy", copy)).stored());
+      isFailing.set(false);
+      assertEquals(List.of(), lost());
+    }
+  }
+
+  /// After a restart, the packs count as intact without being read.
+  @Test
+  void anOutageOfAllReadsReplacesNothing() throws Exception {
+    injectFaults((operation, _) -> operation == Operation.READ);
+
+    for (int i = 0; i <= ReadFailures.RUNS_MIN; i++) {
+      assertEquals(List.of(), run(Map.of("copy", copy)).stored());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"shared", "other size"})
+  void anUnreadableObjectThatMayHaveAnotherWriterIsNotReplaced(String sign) throws Exception {
+    if (sign.equals("shared")) {
+      save(OTHER, ObjectName.ofPoint(0, NOW - 9 * DAY), 1, ByteString.EMPTY);
+    } else {
+      Files.write(file(segment(15)), new byte[100]);
+    }
+    addBadSector(segment(15));
+
+    var report = runRepeatedly(ReadFailures.RUNS_MIN, Map.of("copy", copy));
+
+    assertEquals(List.of(), report.stored());
+    assertEquals(NEWEST, report.losses().getFirst().point());
+  }
+
+  /// Copies all objects to a bucket, and overwrites each one twice.
+  private OwnVault overwrittenBucket(VersionedStore store) throws IOException {
+    var bucket = store.place().open();
+    for (var name : copy.list("")) {
+      bucket.put(name, copy.read(name, ObjectName.POINT_BYTES_MAX));
+      store.overwrite(name, new byte[1]);
+      store.overwrite(name, new byte[2]);
+    }
+    return bucket;
+  }
+
+  @Test
+  void aBucketIsRepairedFromItsOwnEarlierVersions() throws Exception {
+    try (var store = new VersionedStore(home)) {
+      var bucket = overwrittenBucket(store);
+      verifier = new VaultVerifier(bucket, SIGNER.keys(), Pace.NONE);
+
+      assertEquals(List.of(), lost(Step.READ_ALL));
+
+      for (var name : copy.list("")) {
+        assertArrayEquals(
+            Files.readAllBytes(file(name)), bucket.read(name, ObjectName.POINT_BYTES_MAX));
+      }
+    }
+  }
+
+  @Test
+  void aVaultIsRepairedFromTheEarlierVersionsOfAnotherVault() throws Exception {
+    try (var store = new VersionedStore(home)) {
+      for (var name : vault.list("")) {
+        flip(name, 10);
+      }
+
+      var report = run(Map.of("bucket", overwrittenBucket(store)), Step.READ_ALL);
+
+      assertEquals(List.of(), report.losses());
+      assertSameAsCopy();
+    }
+  }
+
+  @Test
+  void anObjectThatTheStoreWithholdsIsNeverReplaced() throws Exception {
+    try (var store = new VersionedStore(home)) {
+      verifier = new VaultVerifier(store.place().open(), SIGNER.keys(), Pace.NONE);
+      run(Map.of("copy", copy));
+      var pack = objectsOf(OLDER).getLast();
+      store.archive(pack);
+
+      for (int i = 0; i < ReadFailures.RUNS_MIN; i++) {
+        assertFalse(run(Map.of("copy", copy)).stored().contains(pack));
+      }
+    }
+  }
+
+  @Test
+  void anUnreadableObjectIsAtFirstOnlyReported() throws Exception {
     var pack = objectsOf(NEWEST).getLast();
     Files.delete(file(pack));
     Files.createDirectory(file(pack));

@@ -14,11 +14,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.AnnotatedElementContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DirectoryVaultTest {
   private static final ObjectName POINT = ObjectName.ofPoint(3, 1);
@@ -204,5 +210,51 @@ class DirectoryVaultTest {
     }
     retention.join();
     assertEquals(List.of(), pruned.list(""));
+  }
+
+  /// The default temporary directory may be in memory, unlike the build directory.
+  static final class OnDisk implements TempDirFactory {
+    @Override
+    public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext extension)
+        throws IOException {
+      return Files.createTempDirectory(Files.createDirectories(Path.of("target")), "vault");
+    }
+  }
+
+  private static long bytesReadFromDisk() throws IOException {
+    String prefix = "read_bytes: ";
+    return Files.readAllLines(Path.of("/proc/thread-self/io")).stream()
+        .filter(line -> line.startsWith(prefix))
+        .mapToLong(line -> Long.parseLong(line.substring(prefix.length())))
+        .sum();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"open", "read", "hasWhole"})
+  void everyReadReachesTheDisk(String method, @TempDir(factory = OnDisk.class) Path home)
+      throws IOException {
+    byte[] content = new byte[1 << 20];
+    new Random(1).nextBytes(content);
+    var name = ObjectName.ofHash(ByteString.copyFrom(ObjectName.sha256().digest(content)));
+    var copied = new DirectoryVault(home);
+    // The file is not synced, as after a copy by another program.
+    Files.createDirectories(home.resolve(name.text()).getParent());
+    Files.write(home.resolve(name.text()), content);
+
+    for (int i = 0; i < 2; i++) {
+      long before = bytesReadFromDisk();
+      switch (method) {
+        case "open" -> {
+          try (var in = copied.open(name)) {
+            assertArrayEquals(content, in.readAllBytes());
+          }
+        }
+        case "read" -> assertArrayEquals(content, copied.read(name, content.length));
+        default -> assertTrue(copied.hasWhole(name));
+      }
+      long bytes = bytesReadFromDisk() - before;
+      // The kernel may keep single pages that it is using at this moment.
+      assertTrue(bytes >= content.length / 2, "the disk has supplied only " + bytes + " bytes");
+    }
   }
 }

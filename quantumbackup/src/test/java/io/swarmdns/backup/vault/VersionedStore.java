@@ -106,6 +106,13 @@ public final class VersionedStore implements AutoCloseable {
     List.copyOf(versions.keySet()).forEach(key -> delete(key, Optional.empty()));
   }
 
+  /// Adds a version of an object, as any client with the permission to write can.
+  public synchronized void overwrite(ObjectName name, byte[] bytes) {
+    versions
+        .computeIfAbsent(place().prefix() + name, _ -> new ArrayList<>())
+        .addFirst(new Version("v" + ++lastId, bytes, now, null));
+  }
+
   /// Moves an object to an archive storage class, as a lifecycle rule does.
   public synchronized void archive(ObjectName name) {
     archived.add(place().prefix() + name);

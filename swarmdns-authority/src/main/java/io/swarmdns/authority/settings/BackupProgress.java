@@ -1,5 +1,6 @@
 package io.swarmdns.authority.settings;
 
+import io.swarmdns.proto.Role;
 import io.swarmdns.proto.SavedGroup;
 import io.swarmdns.proto.SavedJournal;
 import io.swarmdns.proto.Setting;
@@ -17,7 +18,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -80,6 +83,24 @@ public record BackupProgress(Settings settings) {
       states.put(setting.getVaultState().getHolder(), setting.getVaultState());
     }
     return states;
+  }
+
+  /// Returns the names of all vaults: the nodes except witnesses, and the external vaults of any of
+  /// these nodes. The result is empty while a node has not recorded its configuration.
+  public Optional<Set<String>> vaultNames() {
+    var states = vaultStates();
+    var names = new TreeSet<String>();
+    for (var node : settings.nodes().entrySet()) {
+      if (node.getValue().getRole() != Role.WITNESS) {
+        var state = states.get(node.getKey());
+        if (state == null || !state.hasConfiguration()) {
+          return Optional.empty();
+        }
+        names.add(node.getKey());
+        names.addAll(state.getConfiguration().getExternalVaultsList());
+      }
+    }
+    return Optional.of(names);
   }
 
   /// Returns the key of the setting with a vault's state. A name that is too long for a key is

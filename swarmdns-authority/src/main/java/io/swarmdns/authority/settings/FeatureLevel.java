@@ -151,6 +151,9 @@ public final class FeatureLevel {
   /// The outcomes of a zone's recent requests move with the zone to another placement group.
   public static final int MOVED_OUTCOMES = 14;
 
+  /// The state of a node's vault includes the node's external vaults and retention period.
+  public static final int VAULT_CONFIGURATIONS = 14;
+
   /// The highest feature level that this build supports.
   public static final int CURRENT = 14;
 

@@ -1,14 +1,12 @@
 package io.swarmdns.authority.submit;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.RetentionTime;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.DeletedZone;
 import io.swarmdns.authority.state.DeletedZoneStore;
 import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.proto.ManagedDelegation;
-import io.swarmdns.proto.Role;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
@@ -26,6 +24,8 @@ public record DeletedZoneExpiry(RetentionTime time, TrustedTime now) {
   /// The kinds of the settings that are retained for deleted zones.
   public static final Set<Kind> KINDS =
       Set.of(Kind.DELETED_ZONE_KEYS, Kind.POOL, Kind.STEERING_POLICY, Kind.DELEGATION);
+
+  private static final Duration MARGIN = Duration.ofDays(1);
 
   /// Returns the deleted zones of a placement group that can no longer be undeleted.
   public List<DeletedZone> zones(GroupContents group) {
@@ -57,60 +57,48 @@ public record DeletedZoneExpiry(RetentionTime time, TrustedTime now) {
   }
 
   /// Returns the settings that neither an undelete nor a retained backup can need.
-  ///
-  /// @param backupsKept the longest time for which a vault keeps a backup
-  /// @param externalVaults the names of the external vaults that are configured now
-  public List<Setting> settings(
-      Settings cluster, Duration backupsKept, List<String> externalVaults) {
-    if (!cluster.backups().unsaved().isEmpty()) {
+  public List<Setting> settings(Settings cluster) {
+    var backups = cluster.backups();
+    if (!backups.unsaved().isEmpty()) {
       return List.of(); // The newest backup is kept at any age, and may still have the zones.
     }
-    if (areBackupsUnknown(cluster, externalVaults)) {
-      return List.of();
+    var vaults = new ArrayList<VaultState>();
+    if (!backups.savedGroups().isEmpty()) {
+      var names = backups.vaultNames();
+      if (names.isEmpty()) {
+        return List.of(); // A node may write to vaults that the others do not know.
+      }
+      var states = backups.vaultStates();
+      names
+          .get()
+          .forEach(name -> vaults.add(states.getOrDefault(name, VaultState.getDefaultInstance())));
     }
-    var margin =
-        cluster.backups().savedGroups().isEmpty() ? Duration.ofDays(1) : backupsKept.plusDays(1);
-    // A backup ages from the creation of its successor, so the period alone is no upper bound.
-    long oldestBackupAgeMillis =
-        cluster.backups().vaultStates().values().stream()
-            .mapToLong(VaultState::getOutdatedSinceMillis)
-            .filter(stamp -> stamp != 0)
-            .map(stamp -> time.at(now) - stamp)
-            .max()
-            .orElse(0);
-    long keptMillis =
-        Math.max(margin.toMillis(), oldestBackupAgeMillis + Duration.ofDays(1).toMillis());
     return KINDS.stream()
         .flatMap(kind -> cluster.all(kind).stream())
         .filter(setting -> isRetained(setting) && setting.getRetainedSinceMillis() != 0)
-        .filter(setting ->
-            ageMillis(setting.getRetainedSinceMillis(), 0)
-                > DeletedZoneStore.RETENTION_MILLIS + keptMillis)
+        .filter(setting -> hasExpired(ageMillis(setting.getRetainedSinceMillis(), 0), vaults))
         .toList();
   }
 
-  /// The retained backups are unknown until the vault of every node and every external vault has
-  /// been verified. Former nodes and vaults do not count.
-  private static boolean areBackupsUnknown(Settings cluster, List<String> externalVaults) {
-    if (cluster.featureLevel() < FeatureLevel.VAULT_STATES
-        || cluster.backups().savedGroups().isEmpty()) {
-      return false; // No vault records its state.
-    }
-    var vaults = new ArrayList<>(externalVaults);
-    for (var node : cluster.nodes().entrySet()) {
-      if (node.getValue().getRole() != Role.WITNESS) {
-        vaults.add(node.getKey());
+  private boolean hasExpired(long ageMillis, List<VaultState> vaults) {
+    long backupsKeptMillis = 0;
+    for (var vault : vaults) {
+      // The state of a dead node, or of a vault that the leader does not have, is not updated. If
+      // that state precedes the deletion, it omits the backups that the deletion has outdated.
+      boolean isReadSinceDeletion = now.millis() - vault.getReadMillis() < ageMillis;
+      if (!vault.getVerified() || !vault.getFailure().isEmpty() || !isReadSinceDeletion) {
+        return false;
       }
+      backupsKeptMillis = Math.max(backupsKeptMillis, keptMillis(vault));
     }
-    var states = cluster.backups().vaultStates();
-    for (String vault : vaults) {
-      var state = states.getOrDefault(vault, VaultState.getDefaultInstance());
-      // A node takes its first read time from an earlier release, which has not dated the backups.
-      if (!state.getVerified() || state.getReadMillis() == 0) {
-        return true;
-      }
-    }
-    return false;
+    return ageMillis > DeletedZoneStore.RETENTION_MILLIS + backupsKeptMillis + MARGIN.toMillis();
+  }
+
+  /// A backup ages from the creation of its successor, so the period alone is no upper bound.
+  private long keptMillis(VaultState vault) {
+    long outdatedSince = vault.getOutdatedSinceMillis();
+    long oldestBackupAgeMillis = outdatedSince == 0 ? 0 : time.at(now) - outdatedSince;
+    return Math.max(vault.getConfiguration().getKeptMillis(), oldestBackupAgeMillis);
   }
 
   private static boolean isRetained(Setting setting) {

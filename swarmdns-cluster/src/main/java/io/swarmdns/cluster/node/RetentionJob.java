@@ -28,7 +28,6 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -45,8 +44,6 @@ public final class RetentionJob {
   private final IntFunction<Optional<GroupContext>> groups;
   private final ClockMonitor clock;
   private final SecureRandom random;
-  private final Supplier<Duration> backupsKept;
-  private final List<String> externalVaults;
   private final String author;
   private final AtomicBoolean isSweepDue = new AtomicBoolean();
   private final AtomicBoolean hasDeletions = new AtomicBoolean();
@@ -54,22 +51,16 @@ public final class RetentionJob {
   private List<Integer> sweptGroups = List.of();
 
   /// @param groups returns a placement group by number, or empty if this node does not hold it
-  /// @param backupsKept supplies the longest time for which a vault keeps a backup
-  /// @param externalVaults the names of the external vaults in this node's configuration
   public RetentionJob(
       String node,
       GroupContext root,
       IntFunction<Optional<GroupContext>> groups,
       ClockMonitor clock,
-      SecureRandom random,
-      Supplier<Duration> backupsKept,
-      List<String> externalVaults) {
+      SecureRandom random) {
     this.root = root;
     this.groups = groups;
     this.clock = clock;
     this.random = random;
-    this.backupsKept = backupsKept;
-    this.externalVaults = List.copyOf(externalVaults);
     author = "node " + node;
   }
 
@@ -165,7 +156,7 @@ public final class RetentionJob {
             "corrected the times of {} settings that a wrong clock had dated in the future",
             corrected);
       }
-      expireSettings(expiry.settings(cluster(), backupsKept.get(), externalVaults));
+      expireSettings(expiry.settings(cluster()));
     }
   }
 

@@ -90,9 +90,7 @@ final class BackupServices {
             cluster.rootGroup(),
             cluster.groups(),
             cluster.clock(),
-            cluster.random(),
-            maintenance::longestRetention,
-            holders.externalNames());
+            cluster.random());
     retention.start(cluster.timer(), cluster.workers());
     return new ClusterVaults(cluster, vault, holders);
   }

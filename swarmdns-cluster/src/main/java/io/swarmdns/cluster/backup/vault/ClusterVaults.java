@@ -31,12 +31,8 @@ public record ClusterVaults(ClusterContext context, Vault local, VaultRegistry h
 
   @Override
   public Vault openAlone(String name) throws IOException {
-    // Only an opened vault offers the earlier versions of objects. Any other fails with its reason.
     var vault =
-        holders
-            .vault(name)
-            .or(() -> holders.destination(name))
-            .orElseThrow(() -> new IOException("the vault does not respond"));
+        holders.destination(name).orElseThrow(() -> new IOException("the vault does not respond"));
     return new JoinedVault(List.of(vault), check());
   }
 

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// A configured directory or bucket. It is opened on first use, and records the outcomes of
@@ -123,6 +124,12 @@ final class ExternalVault implements Vault {
   @Override
   public byte[] read(ObjectName name, int bytesMax) throws IOException {
     return call(vault -> vault.read(name, bytesMax));
+  }
+
+  @Override
+  public Optional<byte[]> readEarlierVersion(
+      ObjectName name, int bytesMax, Predicate<byte[]> isGood) throws IOException {
+    return call(vault -> vault.readEarlierVersion(name, bytesMax, isGood));
   }
 
   @Override

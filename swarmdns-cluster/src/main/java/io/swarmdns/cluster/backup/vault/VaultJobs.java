@@ -109,7 +109,7 @@ public final class VaultJobs {
     }
   }
 
-  /// The leader also removes the states of former nodes and vaults.
+  /// The leader also removes the states of former nodes, and of the vaults that no node has.
   private Optional<SettingsChange.Builder> stateChange(Settings settings) {
     if (settings.featureLevel() < FeatureLevel.VAULT_STATES
         || settings.backups().savedGroups().isEmpty()) {
@@ -118,9 +118,8 @@ public final class VaultJobs {
     var recorded = settings.backups().vaultStates();
     var change = SettingsChange.newBuilder();
     for (var vault : all.entrySet()) {
-      var state = vault.getValue().state();
-      boolean isRecordable = !vault.getValue().equals(local) || isHolder(settings, context.name());
-      if (state.isPresent() && isRecordable && !state.get().equals(recorded.get(vault.getKey()))) {
+      var state = vault.getValue().equals(local) ? localState(settings) : vault.getValue().state();
+      if (state.isPresent() && !state.get().equals(recorded.get(vault.getKey()))) {
         var key = BackupProgress.vaultStateKey(vault.getKey());
         // The precondition stops a node whose settings are outdated.
         settings
@@ -129,9 +128,12 @@ public final class VaultJobs {
         change.addSetBuilder().setKey(key).setVaultState(state.get());
       }
     }
-    for (String name : recorded.keySet()) {
-      if (isLeader() && !isHolder(settings, name) && !all.containsKey(name)) {
-        change.addRemove(BackupProgress.vaultStateKey(name));
+    var current = settings.backups().vaultNames();
+    if (isLeader() && current.isPresent()) {
+      for (String name : recorded.keySet()) {
+        if (!current.get().contains(name) && !all.containsKey(name)) {
+          change.addRemove(BackupProgress.vaultStateKey(name));
+        }
       }
     }
     return change.getSetCount() + change.getRemoveCount() == 0
@@ -139,9 +141,19 @@ public final class VaultJobs {
         : Optional.of(change);
   }
 
-  private static boolean isHolder(Settings settings, String name) {
-    var node = settings.nodes().get(name);
-    return node != null && node.getRole() != Role.WITNESS;
+  private Optional<VaultState> localState(Settings settings) {
+    var node = settings.nodes().get(context.name());
+    if (node == null || node.getRole() == Role.WITNESS) {
+      return Optional.empty();
+    }
+    if (settings.featureLevel() < FeatureLevel.VAULT_CONFIGURATIONS) {
+      return local.state();
+    }
+    var configuration =
+        VaultState.Configuration.newBuilder()
+            .addAllExternalVaults(holders.externalNames())
+            .setKeptMillis(longestRetention().toMillis());
+    return local.state().map(state -> state.toBuilder().setConfiguration(configuration).build());
   }
 
   public List<Problem> problems() {
@@ -150,7 +162,7 @@ public final class VaultJobs {
 
   /// Returns the longest period for which this node's vault or a bucket keeps a backup after its
   /// successor was made.
-  public Duration longestRetention() {
+  private Duration longestRetention() {
     return holders.locks().stream()
         .reduce(retention.longest(), BinaryOperator.maxBy(Comparator.naturalOrder()));
   }

@@ -54,6 +54,11 @@ final class FaultSchedule implements Faults {
     };
   }
 
+  /// Selects the errors for the following calls of [#during].
+  synchronized void set(Faults faults) {
+    drawn = faults;
+  }
+
   synchronized void clear() {
     drawn = NONE;
   }

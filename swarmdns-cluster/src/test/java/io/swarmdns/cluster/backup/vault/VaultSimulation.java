@@ -1,21 +1,29 @@
 package io.swarmdns.cluster.backup.vault;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.proto.SignerKeys;
+import io.swarmdns.testkit.fault.Faults.Operation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /// Draws and performs the steps of one seed of [VaultModelTest].
 final class VaultSimulation {
   private static final int STEPS = 16;
+
+  /// Suffices for an I/O error to count as lasting.
+  private static final int RUNS_WITH_ERROR = 3;
 
   private final ModelWorld world;
   private final Random random;
@@ -42,6 +50,11 @@ final class VaultSimulation {
       world.faults.clear();
     }
     settle();
+    var vault = pick(pick(world.running).cluster.vaults);
+    surviveReadOutage(vault.cluster);
+    if (vault.store instanceof ModelStore.Directory directory) {
+      repairBadSector(vault, directory);
+    }
   }
 
   private void log(String step) {
@@ -311,6 +324,62 @@ final class VaultSimulation {
         for (var vault : writer.cluster.vaults) {
           assertEquals(Optional.empty(), vault.problem(), "the remedy has not helped " + vault);
         }
+      }
+    }
+  }
+
+  /// While no object can be read, no object is overwritten, however long the outage lasts.
+  private void surviveReadOutage(ModelCluster cluster) throws IOException {
+    log("fail all reads of " + cluster);
+    var overwritten = new CopyOnWriteArrayList<String>();
+    world.faults.set((operation, path) -> {
+      if (operation == Operation.MOVE) {
+        overwritten.add(path);
+      }
+      return operation == Operation.READ && path.contains(cluster.disk.real().toString());
+    });
+    cluster.vaults.forEach(ModelVault::restart);
+    maintainRepeatedly(cluster);
+    overwritten.removeIf(path -> !path.contains(cluster.disk.real().toString()));
+    assertEquals(List.of(), overwritten);
+    world.faults.clear();
+  }
+
+  /// An object of the newest backup cannot be read until a copy replaces its file.
+  private void repairBadSector(ModelVault vault, ModelStore.Directory directory)
+      throws IOException {
+    var cluster = vault.cluster;
+    var backup = Objects.requireNonNull(cluster.backups.get("0")).getLast();
+    var name = pick(backup.objects().stream().sorted().toList());
+    boolean isShared = !cluster.originals.keySet().containsAll(vault.objects().keySet());
+    if (isShared && name.hash().isEmpty()) {
+      return;
+    }
+    log("add a bad sector to %s in %s".formatted(name, vault));
+    String file = directory.real().resolve(vault.prefix() + name).toString();
+    var isBad = new AtomicBoolean(true);
+    world.faults.set((operation, path) -> {
+      if (operation == Operation.MOVE && path.equals(file)) {
+        isBad.set(false);
+      }
+      return operation == Operation.READ && path.equals(file) && isBad.get();
+    });
+    maintainRepeatedly(cluster);
+    assertFalse(isBad.get(), vault + " has not replaced " + name);
+    // The error has reopened the problem of any older backup whose loss was acknowledged.
+    String problem = vault.problem().orElse("");
+    assertFalse(problem.contains(name.text()) || problem.contains("newest"), problem);
+  }
+
+  /// Starts with a complete read.
+  private void maintainRepeatedly(ModelCluster cluster) throws IOException {
+    for (int run = 0; run <= RUNS_WITH_ERROR; run++) {
+      world.clock.advance(run == 0 ? ModelVault.READ_INTERVAL : Duration.ofHours(1));
+      var _ = cluster.settings.advanceRetentionTime();
+      for (var vault : cluster.vaults) {
+        var before = vault.store.objects();
+        var _ = world.faults.during(vault::poll);
+        maintenance.checkChanges(vault, before);
       }
     }
   }

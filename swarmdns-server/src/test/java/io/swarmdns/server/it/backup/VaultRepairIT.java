@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,6 +43,15 @@ class VaultRepairIT {
           "both vaults have been read in full",
           () ->
               owner.run("backup list").lines().filter(line -> line.endsWith(" good")).count() == 2);
+      cluster.await(
+          "the node has recorded its external vault for the expiry of deleted zones",
+          () ->
+              owner
+                  .run("backup list -o json")
+                  .matches(
+                      "(?s).*\"external_?[vV]aults\":\\s*\\[\\s*\""
+                          + Pattern.quote(vault.toString())
+                          + ".*"));
       node.stop();
       Operator.assertHas(
           cluster
