@@ -5,8 +5,11 @@ import java.util.HashSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -26,6 +29,7 @@ final class ElectionGuard {
   private final LeaderMonitor leader;
   private final BooleanSupplier isWithdrawn;
   private final Supplier<RaftServer.@Nullable Division> division;
+  private volatile boolean isAppending;
 
   /// Passes a RequestVote RPC to its recipient and returns the response.
   @FunctionalInterface
@@ -65,6 +69,24 @@ final class ElectionGuard {
     return reply;
   }
 
+  /// Persists the current term and vote, unless they are unchanged.
+  void persistVote() throws IOException {
+    hardState.persistVote();
+  }
+
+  /// Passes entries to Ratis, and sends no vote request until they are in the log (RATIS-2644). If
+  /// this node were elected first, the late append would overwrite its own entries. Calls must not
+  /// overlap.
+  CompletableFuture<AppendEntriesReplyProto> appendWithoutCandidacy(
+      AppendEntriesRequestProto request, RaftServer ratis) throws IOException {
+    isAppending = true;
+    try {
+      return ratis.appendEntriesAsync(request);
+    } finally {
+      isAppending = false;
+    }
+  }
+
   private void requireParticipation() throws IOException {
     if (isWithdrawn.getAsBoolean()) {
       throw new IOException("this node takes no part in the election, because its disk is slow");
@@ -97,6 +119,9 @@ final class ElectionGuard {
   RequestVoteReplyProto requestVote(RequestVoteRequestProto request, VoteRpc rpc)
       throws IOException {
     requireParticipation();
+    if (isAppending) {
+      throw new IOException("this node is appending the entries of a leader");
+    }
     if (leader.isUnresponsiveLeader(RaftPeerId.valueOf(request.getServerRequest().getReplyId()))) {
       // Ratis would wait for this response before it ends a lost election, or elects a witness.
       throw new IOException("the former leader does not respond");

@@ -55,6 +55,17 @@ record HardState(String peerId, long term, String votedFor, TermIndex synced) {
         : Optional.empty();
   }
 
+  MetaFile.Meta vote() {
+    return new MetaFile.Meta(term, votedFor);
+  }
+
+  /// Returns whether this state has a later term than `raft-meta`, or a vote that the file lacks.
+  boolean isAheadOf(MetaFile.Meta meta) {
+    return term == meta.term()
+        ? !votedFor.isEmpty() && !votedFor.equals(meta.votedFor())
+        : term > meta.term();
+  }
+
   /// Returns the file content, padded to [#BYTES].
   byte[] bytes() {
     String lines =

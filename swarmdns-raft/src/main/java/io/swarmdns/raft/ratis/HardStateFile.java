@@ -2,53 +2,77 @@ package io.swarmdns.raft.ratis;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.CurrentVote;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 
 /// Maintains the [HardState] file while the log is open.
 ///
-/// Each vote is written to the file before the vote is sent to any other node. The index of the
-/// last synced entry is written only a few times per second, so the log may be synced further than
-/// the file shows. The file is overwritten in place, which needs no free disk space and adds almost
-/// no cost to edits. Thread-safe.
+/// Each term and vote is written to the file before another node relies on it. The values come from
+/// the memory of Ratis, because its `raft-meta` file can be outdated: a write may have failed
+/// (RATIS-2645), or the thread of an ended election may have overwritten a later vote (RATIS-2761).
+///
+/// The index of the last synced entry is written only a few times per second, so the log may be
+/// synced further than the file shows. The file is overwritten in place, which needs no free disk
+/// space and adds almost no cost to edits. Thread-safe.
 final class HardStateFile implements AutoCloseable {
   private final LogDirectory directory;
   private final String peerId;
+  private final Supplier<RaftServer.@Nullable Division> division;
   private TermIndex synced;
   private @Nullable RandomAccessFile file;
-  private @Nullable HardState written;
+  private volatile @Nullable HardState written;
   private boolean closed;
 
   /// @param synced the previously recorded synced entry; the recorded value never decreases
-  HardStateFile(LogDirectory directory, String peerId, TermIndex synced) {
+  /// @param division supplies this log's Raft group in the Ratis server. While it supplies null,
+  ///   the term and the vote are read from `raft-meta`
+  HardStateFile(
+      LogDirectory directory,
+      String peerId,
+      TermIndex synced,
+      Supplier<RaftServer.@Nullable Division> division) {
     this.directory = directory;
     this.peerId = peerId;
     this.synced = synced;
+    this.division = division;
   }
 
-  /// Records that the log has been synced to disk up to the given entry.
-  ///
-  /// @param term the current term; the file is also rewritten if the term has changed
-  synchronized void synced(@Nullable TermIndex last, long term) throws IOException {
+  /// Records the current term and vote, and that the log has been synced up to the given entry.
+  synchronized void synced(@Nullable TermIndex last) throws IOException {
     if (last != null && last.compareTo(synced) > 0) {
       synced = last;
     }
-    if (written == null || written.term() != term || !written.synced().equals(synced)) {
+    write();
+  }
+
+  /// Persists the current term and vote. Takes no lock if they are unchanged, so that a heartbeat
+  /// never waits for the disk.
+  ///
+  /// @throws IOException if the write fails, in which case the vote or response must not be sent
+  void persistVote() throws IOException {
+    var known = written;
+    if (known == null || !currentVote().equals(Optional.of(known.vote()))) {
       write();
     }
   }
 
-  /// Persists the term and the vote that Ratis has just written to `raft-meta`.
-  ///
-  /// @throws IOException if the write fails, in which case the vote must not be sent
-  synchronized void persistVote() throws IOException {
-    write();
+  private Optional<MetaFile.Meta> currentVote() {
+    var current = division.get();
+    if (current == null) {
+      return MetaFile.read(directory.meta());
+    }
+    var vote = CurrentVote.of(current);
+    return Optional.of(new MetaFile.Meta(vote.getTerm(), vote.getVotedFor().toString()));
   }
 
-  private void write() throws IOException {
+  private synchronized void write() throws IOException {
     // If the disk was full when Ratis wrote raft-meta, the file is empty. Ratis has then not cast a
     // vote, so there is nothing to record.
-    var meta = MetaFile.read(directory.meta());
+    var meta = currentVote();
     if (closed || meta.isEmpty()) {
       return;
     }

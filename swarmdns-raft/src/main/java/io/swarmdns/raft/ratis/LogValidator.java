@@ -309,14 +309,15 @@ final class LogValidator {
     }
   }
 
-  /// Rebuilds a corrupt `raft-meta` file, from the hard state if possible. If the hard state is
-  /// missing too, the node's last vote is unknown, and a voter could vote twice in one term. The
-  /// file is then rebuilt, with a new term, only for a sole voter or a non-voting member.
+  /// Rebuilds a corrupt or outdated `raft-meta` file, from the hard state if possible. If the hard
+  /// state is missing too, the node's last vote is unknown, and a voter could vote twice in one
+  /// term. The file is then rebuilt, with a new term, only for a sole voter or a non-voting member.
   ///
   /// The file can be empty if the disk was full when Ratis rewrote it. The vote that Ratis was
   /// writing was then never sent.
   private void repairMetaFile(String peerId, Set<LogMember> members) throws IOException {
-    if (MetaFile.read(directory.meta()).isPresent()) {
+    var stored = MetaFile.read(directory.meta());
+    if (stored.isPresent() && hardState.filter(known -> known.isAheadOf(stored.get())).isEmpty()) {
       return;
     }
     MetaFile.Meta repaired;
@@ -334,7 +335,7 @@ final class LogValidator {
     }
     FileTrees.createDurably(directory.current());
     MetaFile.write(directory.meta(), repaired);
-    repairs.add("rebuilt the corrupt term and vote file with term " + repaired.term());
+    repairs.add("rebuilt the term and vote file with term " + repaired.term());
   }
 
   private static boolean isSoleVoterOrListener(String peerId, Set<LogMember> members) {

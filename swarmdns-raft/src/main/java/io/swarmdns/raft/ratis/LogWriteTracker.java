@@ -58,7 +58,7 @@ final class LogWriteTracker implements StateMachine.DataApi {
     return DONE;
   }
 
-  /// Ratis discards the queued writes when it installs a snapshot.
+  /// Ratis raises the flush index without a sync when it installs a snapshot.
   void snapshotInstalled() {
     lastTruncation = null;
     lastSync = new Sync(RaftLog.INVALID_LOG_INDEX, 0);

@@ -18,6 +18,7 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.apache.ratis.client.impl.ClientProtoUtils;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -50,6 +51,15 @@ final class RaftService {
   private final SnapshotReceiver snapshots;
   private final DeniedCallLogger denials = new DeniedCallLogger();
 
+  /// Serializes the requests that can change the term, the vote or the log (RATIS-2644).
+  ///
+  /// Ratis checks a leader's term under its own lock, but appends the entries after releasing it. A
+  /// vote in between would ignore entries that this node then acknowledges, and the late append
+  /// could overwrite the entries of a later leader. This lock is released when the entries are in
+  /// the log's memory, before they are synced. The lock of Ratis cannot be held instead, because
+  /// Ratis waits for threads that need it.
+  private final Object requestLock = new Object();
+
   @FunctionalInterface
   private interface RequestHandler<Q, R> {
     CompletableFuture<R> handle(Q request, PeerAccess.PeerPrincipal caller)
@@ -70,8 +80,8 @@ final class RaftService {
     this.snapshots = new SnapshotReceiver(server);
   }
 
-  /// AppendEntries runs on the connection's event loop. It can wait for the lock of the Ratis
-  /// server, but so would every other request on the log port.
+  /// AppendEntries runs on the connection's event loop. It can wait for [#requestLock] and the lock
+  /// of the Ratis server, but so would every other request on the log port.
   List<ServerServiceDefinition> definitions() {
     return List.of(
         ServerServiceDefinition.builder(RaftMethods.RAFT_SERVICE)
@@ -102,9 +112,18 @@ final class RaftService {
       AppendEntriesRequestProto request, PeerAccess.PeerPrincipal caller)
       throws IOException, StatusException {
     authorize(request.getServerRequest(), caller);
-    if (request.getEntriesCount() == 0) {
-      return server.appendEntriesAsync(request);
+    CompletableFuture<AppendEntriesReplyProto> reply;
+    synchronized (requestLock) {
+      reply =
+          request.getEntriesCount() == 0
+              ? server.appendEntriesAsync(request)
+              : appendEntries(request);
     }
+    return reply.thenApply(this::afterTermIsDurable);
+  }
+
+  private CompletableFuture<AppendEntriesReplyProto> appendEntries(
+      AppendEntriesRequestProto request) throws IOException {
     var division =
         server.getDivision(
             RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId()));
@@ -118,16 +137,27 @@ final class RaftService {
     if (writes.isTruncating(log)) {
       throw notSynced(); // Ratis would also advance the commit index beyond the synced entries.
     }
-    return server
-        .appendEntriesAsync(request)
+    return votes
+        .appendWithoutCandidacy(request, server)
         .thenApply(reply -> {
           // Ratis acknowledges resent entries at once, even if it is still writing their first
-          // copy.
+          // copy. It does the same for the entries that follow a truncation (RATIS-2906).
           if (writes.isTruncating(log) || reply.getMatchIndex() > log.getFlushIndex()) {
             throw notSynced();
           }
           return reply;
         });
+  }
+
+  /// If Ratis fails to write a new term, it accepts the leader's next request without another
+  /// attempt (RATIS-2645). After a restart, an earlier leader could then overwrite the entries.
+  private <R> R afterTermIsDurable(R reply) {
+    try {
+      votes.persistVote();
+      return reply;
+    } catch (IOException e) {
+      throw new CompletionException(e);
+    }
   }
 
   private static StatusRuntimeException notSynced() {
@@ -152,7 +182,12 @@ final class RaftService {
       RequestVoteRequestProto request, PeerAccess.PeerPrincipal caller)
       throws IOException, StatusException {
     authorize(request.getServerRequest(), caller);
-    return CompletableFuture.completedFuture(votes.vote(request, server::requestVote));
+    if (request.getPreVote()) { // A pre-vote promises nothing, and may wait for the leader.
+      return CompletableFuture.completedFuture(votes.vote(request, server::requestVote));
+    }
+    synchronized (requestLock) {
+      return CompletableFuture.completedFuture(votes.vote(request, server::requestVote));
+    }
   }
 
   private CompletableFuture<StartLeaderElectionReplyProto> startElection(
@@ -166,7 +201,9 @@ final class RaftService {
       InstallSnapshotRequestProto request, PeerAccess.PeerPrincipal caller)
       throws IOException, StatusException {
     authorize(request.getServerRequest(), caller);
-    return CompletableFuture.completedFuture(snapshots.receive(request));
+    synchronized (requestLock) {
+      return CompletableFuture.completedFuture(afterTermIsDurable(snapshots.receive(request)));
+    }
   }
 
   private CompletableFuture<RaftClientReplyProto> joinOrLeave(

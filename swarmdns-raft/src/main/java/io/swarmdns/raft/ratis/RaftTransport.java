@@ -9,6 +9,7 @@ import io.swarmdns.peer.channel.CallExecutors;
 import io.swarmdns.peer.channel.ChannelTls;
 import io.swarmdns.peer.channel.EventLoops;
 import io.swarmdns.peer.channel.PortBinder;
+import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ref.WeakReference;
@@ -43,6 +44,8 @@ import org.apache.ratis.server.ServerFactory;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The network layer of one Ratis server: the [RaftService] on the log port, and a [Replicator] for
 /// each follower. Thread-safe.
@@ -51,6 +54,8 @@ import org.apache.ratis.server.leader.LogAppender;
 /// That module also cannot follow address changes, holds every snapshot chunk for 24 s, and can
 /// abort a snapshot transfer if a response arrives very quickly.
 public final class RaftTransport implements ServerFactory, RaftServerRpc {
+  private static final Logger LOG = LoggerFactory.getLogger(RaftTransport.class);
+
   /// The HTTP/2 flow control window. A fixed size avoids the pings with which gRPC would tune it.
   static final int FLOW_WINDOW_BYTES = 1 << 20;
 
@@ -196,14 +201,24 @@ public final class RaftTransport implements ServerFactory, RaftServerRpc {
     }
   }
 
+  /// Reports a failure as a rejection, so that the leadership transfer times out. After a prompt
+  /// exception, Ratis would never end the transfer, and would reject all entries (RATIS-2834).
   @Override
-  public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
-      throws IOException {
-    if (!votes.isLogComplete(request.getLeaderLastEntry().getIndex())) {
-      // Ratis repeats the request when the successor acknowledges the next entry.
-      return StartLeaderElectionReplyProto.getDefaultInstance();
+  public StartLeaderElectionReplyProto startLeaderElection(
+      StartLeaderElectionRequestProto request) {
+    var header = request.getServerRequest();
+    try {
+      // If the log is incomplete, Ratis repeats the request after the next acknowledgement.
+      if (votes.isLogComplete(request.getLeaderLastEntry().getIndex())) {
+        return connections.call(RaftMethods.START_ELECTION, header, request);
+      }
+    } catch (IOException | RuntimeException e) {
+      LOG.info(
+          "cannot transfer leadership to {}: {}",
+          header.getReplyId().toStringUtf8(),
+          ExceptionText.of(e));
     }
-    return connections.call(RaftMethods.START_ELECTION, request.getServerRequest(), request);
+    return StartLeaderElectionReplyProto.getDefaultInstance();
   }
 
   @Override

@@ -141,7 +141,8 @@ final class RatisSession
     this.proposals =
         new Proposals(options.bounds().entries(), options.bounds().bytes(), System::nanoTime);
     this.snapshotScheduler = new SnapshotScheduler(machine, snapshots, options.snapshots());
-    this.hardState = new HardStateFile(directory, options.peerId(), found.lostTail());
+    this.hardState =
+        new HardStateFile(directory, options.peerId(), found.lostTail(), () -> division);
     this.disk = new DiskSpaceCheck(directory.storage(), options.diskReserve(), System::nanoTime);
     this.start = stored.startOf(machine);
     this.submitter = new RatisSubmitter(requests, proposals, this::server);
@@ -240,7 +241,7 @@ final class RatisSession
 
   private void persistHardState(RaftServer.Division current) throws IOException {
     if (current.getInfo().getLifeCycleState().isRunning()) { // The log may not be open yet.
-      hardState.synced(writes.lastSynced(current.getRaftLog()), current.getInfo().getCurrentTerm());
+      hardState.synced(writes.lastSynced(current.getRaftLog()));
     }
   }
 

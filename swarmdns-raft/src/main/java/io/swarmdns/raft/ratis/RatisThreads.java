@@ -15,7 +15,7 @@ final class RatisThreads {
   /// Stops the thread that evicts cached segments. The caller must not hold the log's lock.
   ///
   /// `SegmentedRaftLog.close` joins that thread while holding the lock. If a new segment has just
-  /// woken the thread, both would wait forever.
+  /// woken the thread, both would wait forever (RATIS-2719).
   static void stopCacheEviction(RaftLog log) {
     ((AwaitToRun) field(log, "cacheEviction")).close();
   }

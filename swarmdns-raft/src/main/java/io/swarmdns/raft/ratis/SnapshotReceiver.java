@@ -3,14 +3,18 @@ package io.swarmdns.raft.ratis;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import java.io.IOException;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.ProtoUtils;
 
-/// Passes the chunks of the leader's snapshot to Ratis (InstallSnapshot, Raft §7). Thread-safe.
+/// Passes the chunks of the leader's snapshot to Ratis (InstallSnapshot, Raft §7). Calls must not
+/// overlap with each other or with an append.
 ///
 /// After the last chunk, Ratis pauses the state machine, moves the snapshot into place, and signals
 /// the apply thread to restore it. If one of these steps fails, the state machine stays paused and
@@ -26,15 +30,19 @@ final class SnapshotReceiver {
     this.server = server;
   }
 
-  synchronized InstallSnapshotReplyProto receive(InstallSnapshotRequestProto chunk)
+  InstallSnapshotReplyProto receive(InstallSnapshotRequestProto chunk)
       throws IOException, StatusException {
     var division =
         server.getDivision(ProtoUtils.toRaftGroupId(chunk.getServerRequest().getRaftGroupId()));
     if (!isReady(division)) {
-      throw Status.UNAVAILABLE
-          .withDescription("the replicated log is starting, stopping or restoring a snapshot")
-          .asException();
+      throw unavailable("the replicated log is starting, stopping or restoring a snapshot");
     }
+    if (chunk.getLeaderTerm() < division.getInfo().getCurrentTerm()) {
+      // Ratis rejects the chunk of a deposed leader, but would still adopt its configuration.
+      return server.installSnapshot(
+          chunk.toBuilder().clearLastRaftConfigurationLogEntryProto().build());
+    }
+    requireReplaceableLog(division, chunk);
     try {
       prepareReplacement(division, chunk.getSnapshotChunk());
       var reply = server.installSnapshot(chunk);
@@ -50,6 +58,48 @@ final class SnapshotReceiver {
       }
       throw e;
     }
+  }
+
+  /// Ratis installs a snapshot correctly only if the log is synced and ends before the snapshot
+  /// does (RATIS-2902). It discards queued writes, and loses track of later entries. It also keeps
+  /// entries that conflict with the snapshot, and could replicate them as a leader.
+  private void requireReplaceableLog(
+      RaftServer.Division division, InstallSnapshotRequestProto chunk)
+      throws IOException, StatusException {
+    var log = division.getRaftLog();
+    var last = TermIndex.valueOf(chunk.getSnapshotChunk().getTermIndex());
+    if (log.getLastCommittedIndex() >= last.getIndex()) {
+      return; // Ratis responds that the snapshot is already installed.
+    }
+    var writes = ((RatisStateMachine) division.getStateMachine()).data();
+    if (writes.isTruncating(log) || log.getFlushIndex() < log.getNextIndex() - 1) {
+      throw unavailable("the replicated log is still writing entries");
+    }
+    var own = log.getTermIndex(last.getIndex());
+    if (own != null) {
+      // The heartbeat commits a matching entry, and ends this node's own leadership in any case.
+      var result = server.appendEntries(heartbeatThatCommits(last, chunk)).getResult();
+      if (result != AppendResult.NOT_LEADER && !own.equals(last)) {
+        var _ = log.truncate(last.getIndex());
+      }
+      throw unavailable("the replicated log is committing or removing its own entries first");
+    }
+  }
+
+  private static AppendEntriesRequestProto heartbeatThatCommits(
+      TermIndex entry, InstallSnapshotRequestProto chunk) {
+    return AppendEntriesRequestProto.newBuilder()
+        .setServerRequest(chunk.getServerRequest())
+        .setLeaderTerm(chunk.getLeaderTerm())
+        .setPreviousLog(entry.toProto())
+        .setLeaderCommit(entry.getIndex())
+        .setInitializing(true) // Leaves the life cycle of a new member unchanged.
+        .build();
+  }
+
+  /// The leader sends the snapshot again after a pause.
+  private static StatusException unavailable(String reason) {
+    return Status.UNAVAILABLE.withDescription(reason).asException();
   }
 
   private void prepareReplacement(

@@ -115,7 +115,7 @@ final class StandaloneSession implements LogSession {
     this.snapshots = snapshots;
     snapshotScheduler = new SnapshotScheduler(machine, snapshots, options.snapshots());
     snapshots.newest().ifPresent(newest -> snapshotScheduler.loaded(newest.index()));
-    hardState = new HardStateFile(directory, options.peerId(), found.lostTail());
+    hardState = new HardStateFile(directory, options.peerId(), found.lostTail(), () -> null);
     proposals =
         new Proposals(options.bounds().entries(), options.bounds().bytes(), System::nanoTime);
     disk = new DiskSpaceCheck(directory.storage(), options.diskReserve(), System::nanoTime);
@@ -415,7 +415,7 @@ final class StandaloneSession implements LogSession {
         segment.close();
       }
       snapshotScheduler.finish(applied);
-      hardState.synced(applied, term);
+      hardState.synced(applied);
     } catch (IOException e) {
       LOG.warn(
           "the replicated log in {} did not close cleanly: {}",

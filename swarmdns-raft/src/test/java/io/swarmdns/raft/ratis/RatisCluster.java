@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.TimeDuration;
 import org.slf4j.LoggerFactory;
 
@@ -216,6 +219,51 @@ final class RatisCluster implements LogCluster, AutoCloseable {
 
   RatisEngine engine(String id) throws ReflectiveOperationException {
     return (RatisEngine) field(field(node(id).log, "session"), "engine");
+  }
+
+  RaftServer.Division division(String id) throws ReflectiveOperationException, IOException {
+    return engine(id).division().orElseThrow();
+  }
+
+  /// Blocks a node's log writer before each sync, until the result is completed.
+  CompletableFuture<Void> hangSyncs(String id) throws Exception {
+    var resumed = new CompletableFuture<Void>();
+    var real = division(id).getStateMachine().data();
+    setField(
+        field(division(id).getRaftLog(), "fileLogWorker"),
+        "stateMachine",
+        new BaseStateMachine() {
+          @Override
+          public CompletableFuture<Void> flush(long index) {
+            var result = real.flush(index);
+            resumed.join();
+            return result;
+          }
+        });
+    return resumed;
+  }
+
+  /// Commits an entry, and waits until the log has stopped growing and is committed on all nodes.
+  void proposeAndAwaitIdle(String entry) throws Exception {
+    propose(entry);
+    await(
+        "the log is idle",
+        () -> {
+          var leader = division(leader());
+          long proposed = machine(leader()).entries().getLast().index();
+          var last = leader.getRaftLog().get(leader.getRaftLog().getNextIndex() - 1);
+          return last.getMetadataEntry().getCommitIndex() >= proposed
+              && Arrays.stream(leader.getInfo().getFollowerMatchIndices())
+                  .allMatch(match -> match == last.getIndex())
+              && nodes.values().stream()
+                  .allMatch(node -> node.log.status().appliedIndex() == last.getIndex());
+        });
+  }
+
+  /// Replaces the value of a private field.
+  static void setField(Object owner, String name, Object value)
+      throws ReflectiveOperationException {
+    accessible(owner.getClass(), name).set(owner, value);
   }
 
   /// Reads a private field.

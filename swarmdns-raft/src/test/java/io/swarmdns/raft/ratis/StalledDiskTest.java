@@ -14,7 +14,6 @@ import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.MetadataProto;
 import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -104,7 +103,7 @@ final class StalledDiskTest {
       cluster.change(new MemberChange.Promote("witness", LogMember.Vote.WITNESS));
       var hung = cluster.leader();
       var log = cluster.log(hung);
-      var diskResumed = hangSyncs(cluster, hung);
+      var diskResumed = cluster.hangSyncs(hung);
       try {
         var _ = log.propose(new byte[] {'x'});
         cluster.await("another node leads", () -> !cluster.leader().equals(hung));
@@ -126,7 +125,7 @@ final class StalledDiskTest {
       var leader = cluster.start(1).getFirst();
       cluster.change(new MemberChange.Add(cluster.join("listener")));
       var log = cluster.log(leader);
-      var diskResumed = hangSyncs(cluster, leader);
+      var diskResumed = cluster.hangSyncs(leader);
       var proposal = log.propose(new byte[] {'x'});
       try {
         cluster.await(
@@ -138,27 +137,5 @@ final class StalledDiskTest {
       proposal.get(1, TimeUnit.MINUTES);
       cluster.await("the delays have ended", () -> log.writeDelays().isEmpty());
     }
-  }
-
-  /// Blocks a node's log writer before each sync, until the result is completed.
-  private static CompletableFuture<Void> hangSyncs(RatisCluster cluster, String id)
-      throws Exception {
-    var resumed = new CompletableFuture<Void>();
-    var division = cluster.engine(id).division().orElseThrow();
-    var real = division.getStateMachine().data();
-    var writer = RatisCluster.field(division.getRaftLog(), "fileLogWorker");
-    var machine = writer.getClass().getDeclaredField("stateMachine");
-    machine.setAccessible(true);
-    machine.set(
-        writer,
-        new BaseStateMachine() {
-          @Override
-          public CompletableFuture<Void> flush(long index) {
-            var result = real.flush(index);
-            resumed.join();
-            return result;
-          }
-        });
-    return resumed;
   }
 }
