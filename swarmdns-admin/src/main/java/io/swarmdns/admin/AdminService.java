@@ -33,10 +33,13 @@ public final class AdminService implements BindableService {
     operations = new OperationTable(context);
     groups = new GroupHandlerRegistry(context, operations.calls());
     context.state().setGuardServices(new NodeGuardServices(context, groups.lookups()));
-    var moves = new ZoneMoveHandler(context, groups, components.leaders());
+    var moves = new ZoneMoveHandler(context, groups, components.leaders(), components.events());
+    moves.job().start();
     maintenance = new GroupMaintenance(context, groups, moves.moves());
     maintenance.start();
-    status = new StatusHandler(context, groups, components.status(), components.issuer());
+    status =
+        new StatusHandler(
+            context, groups, components.status(), components.issuer(), moves.job()::problems);
     new AdminOperations(operations, context, components, groups).addAll(status, moves, this);
   }
 

@@ -3,6 +3,7 @@ package io.swarmdns.admin;
 import io.swarmdns.admin.node.StatusSources;
 import io.swarmdns.admin.rpc.IssuerStore;
 import io.swarmdns.authority.dnssec.DnskeyCheck;
+import io.swarmdns.authority.jobs.GroupEvents;
 import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.xfrin.ZoneComparer;
@@ -29,6 +30,7 @@ public record HandlerComponents(
     Supplier<ReachableVaults> vaults,
     ExternalVaults externalVaults,
     IntFunction<LeaderClient> leaders,
+    GroupEvents events,
     Supplier<ZoneComparer> comparer,
     Function<ZoneId, List<Problem>> refusedNotifies,
     DnskeyCheck nameServers) {}

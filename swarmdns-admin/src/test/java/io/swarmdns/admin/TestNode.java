@@ -171,7 +171,18 @@ public final class TestNode implements AutoCloseable {
 
   volatile ClockSkew clocks = new ClockSkew(Map.of());
 
-  private final SecureRandom random = new SecureRandom();
+  /// Runs whenever a component draws a request ID, and so before each of its requests.
+  public volatile Runnable requestListener = () -> {};
+
+  private final SecureRandom random =
+      new SecureRandom() {
+        @Override
+        public void nextBytes(byte[] bytes) {
+          requestListener.run();
+          super.nextBytes(bytes);
+        }
+      };
+  private final Map<Integer, LeaderClient> remoteLeaders = new ConcurrentHashMap<>();
   private final NameHash hasher = new NameHash(5);
   private final NodeClock clock;
   final TestGroup rootGroup;
@@ -355,6 +366,7 @@ public final class TestNode implements AutoCloseable {
             () -> new ReachableVaults(vault, () -> Map.of(name, vault), (_, _) -> true),
             new NoExternalVaults(),
             this::leader,
+            events,
             () -> SecondaryTestNodes.refreshScheduler(this).comparer(),
             _ -> List.of(),
             new DnskeyCheck(state::settings, Map::of, rrsets));
@@ -392,9 +404,12 @@ public final class TestNode implements AutoCloseable {
         zones,
         cluster.logs.getOrDefault(number, new SharedEntries(as)),
         () -> state.settings(),
-        node ->
-            channelTo(node).map(to -> PeerGroupDispatcher.forGroup(number, PeerGrpc.newStub(to))),
+        node -> peer(number, node),
         clock);
+  }
+
+  private Optional<PeerGrpc.PeerStub> peer(int group, String node) {
+    return channelTo(node).map(to -> PeerGroupDispatcher.forGroup(group, PeerGrpc.newStub(to)));
   }
 
   /// Opens and serves this node's replica of one of the cluster's logs.
@@ -403,6 +418,7 @@ public final class TestNode implements AutoCloseable {
         replica(number, name, new ZoneStore(hasher, new ZoneChecks(hasher), store.epochs()));
     groups.put(number, group);
     context.served().add(number, group.store);
+    events.refresh();
   }
 
   /// Returns a channel whose calls come from this node.
@@ -423,6 +439,13 @@ public final class TestNode implements AutoCloseable {
   /// Runs the cleanup that a real node runs once a minute.
   public void cleanUp() {
     service.maintenance().runOnce();
+  }
+
+  /// Returns whether no step of a zone move is due or running.
+  public boolean hasNoMoveJob() {
+    return events.scheduler().status().stream()
+        .filter(job -> job.name().equals("zone moves"))
+        .allMatch(job -> job.running() + job.backlog() == 0);
   }
 
   private Stream<TestNode> others() {
@@ -448,6 +471,14 @@ public final class TestNode implements AutoCloseable {
   }
 
   private LeaderClient leader(int group) {
+    var shared = cluster.logs.get(group);
+    if (shared != null && !groups.containsKey(group)) {
+      return remoteLeaders.computeIfAbsent(
+          group,
+          _ ->
+              LeaderClient.forRemoteGroup(
+                  () -> Optional.of(shared.leader()), node -> peer(group, node), timer, workers));
+    }
     return Stream.concat(Stream.of(this), others())
         .flatMap(node -> Optional.ofNullable(node.groups.get(group)).stream())
         .findFirst()

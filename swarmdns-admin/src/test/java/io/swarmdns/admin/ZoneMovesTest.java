@@ -22,11 +22,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.swarmdns.admin.zone.ZoneMoveJob;
 import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.state.RequestLedger;
 import io.swarmdns.authority.state.ZoneHistory;
-import io.swarmdns.authority.submit.ZoneMove;
-import io.swarmdns.authority.submit.ZoneMove.Coverage;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.FollowRequest;
 import io.swarmdns.proto.MoveZoneRequest;
@@ -34,20 +35,27 @@ import io.swarmdns.proto.PlacedZone;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.StatusRequest;
 import io.swarmdns.proto.SubmitRequest;
+import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneRequest;
+import io.swarmdns.testkit.junit.RaisedProblems;
 import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.zone.name.ZoneId;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -69,6 +77,15 @@ class ZoneMovesTest {
     n1 = new TestNode(directory.resolve("n1"));
     n2 = new TestNode("n2", directory.resolve("n2"), n1);
     groups = List.of(n1.rootGroup, n1.hold(1), n2.hold(2));
+    setLevel(FeatureLevel.CURRENT);
+  }
+
+  private void setLevel(int level) throws Exception {
+    n1.set(
+        Setting.newBuilder()
+            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))
+            .setFeatureLevel(level)
+            .build());
   }
 
   @AfterEach
@@ -127,7 +144,7 @@ class ZoneMovesTest {
   void theOldCopyIsKeptForASecondAfterTheLocationChanges() {
     assertCommitted(edit(n1, createZone("example.", 1)));
     List<Duration> pauses = new CopyOnWriteArrayList<>();
-    n1.sleeper =
+    n2.sleeper =
         pause -> {
           if (placed(n1, "example.").getGroup() == 2 && groups.get(1).state.has(EXAMPLE)) {
             pauses.add(pause);
@@ -218,57 +235,15 @@ class ZoneMovesTest {
         "the task completes a new iteration", () -> iterations.get() >= wanted || task.isDone());
   }
 
-  /// Returns a mover that simulates a node crash by throwing an exception at the given step.
-  private ZoneMove crashingAt(int step) {
-    var steps = new AtomicInteger(step);
-    return new ZoneMove(
-        new ZoneMove.MoveContext(
-            n1.context.rootGroup(),
-            n1.context.groups(),
-            group -> {
-              if (steps.getAndDecrement() == 0) {
-                throw new IllegalStateException("dies");
-              }
-              return n1.components.leaders().apply(group);
-            },
-            (_, _, _) -> Coverage.ALL,
-            n1.context.sleeper(),
-            new SecureRandom()),
-        n1.context.settings());
-  }
-
-  @Test
-  void anInterruptedMoveIsCompletedByARetry() throws Exception {
-    int finished = 0;
-    for (int step = 0; finished < 2; step++) {
-      for (int from = 0; from < 2; from++) {
-        var name = "z" + step + "-" + from + ".";
-        var zone = ZoneId.ofOrigin(name);
-        assertCommitted(edit(n1, createZone(name, from)));
-        try {
-          assertTrue(crashingAt(step).move("node n1", zone, 2).isEmpty());
-          finished++;
-        } catch (IllegalStateException e) {
-          // The simulated crash interrupted the move.
-        }
-        move(n2, name, 2);
-        assertOnlyIn(2, zone);
-        assertCommitted(edit(n1, setAddress(name, "192.0.2.9")));
-      }
-    }
-  }
-
   @Test
   void aMoveContinuesAfterItsCallIsCancelled() throws Exception {
     assertCommitted(edit(n1, createZone("example.", 1)));
     var request = MoveZoneRequest.newBuilder().setOrigin("example").setGroup(2).build();
     var serverCall = new CompletableFuture<Context>();
-    var moveContext = new CompletableFuture<Context>();
     n1.callListener = serverCall::complete;
     try (var call = Context.current().withCancellation()) {
-      n1.sleeper =
+      n2.sleeper =
           _ -> {
-            moveContext.complete(Context.current());
             call.cancel(new TimeoutException());
             Poll.until("the server has noticed the cancellation", serverCall.join()::isCancelled);
           };
@@ -281,19 +256,129 @@ class ZoneMovesTest {
             groups.get(1).store.current().get(EXAMPLE) == null
                 && placed(n1, "example.").getMove().isEmpty());
     assertOnlyIn(2, EXAMPLE);
-    assertFalse(moveContext.join().isCancelled(), "the move could not call other nodes");
   }
 
   @Test
-  void aFailedMoveIsRolledBack() throws Exception {
+  void aMoveToAGroupWithoutALeaderChangesNothing() throws Exception {
     assertCommitted(edit(n1, createZone("example.", 1)));
     groups.get(2).log.leader(false);
     assertFails(Status.Code.UNAVAILABLE, "no edits can be made now", () -> move(n1, "example", 2));
-    assertEquals(1, zone(n1, "example").getGroup());
+    assertOnlyIn(1, EXAMPLE);
     assertCommitted(edit(n1, setAddress("example.", "192.0.2.9")));
     groups.get(2).log.leader(true);
     move(n1, "example", 2);
     assertOnlyIn(2, EXAMPLE);
+  }
+
+  /// Makes the target group lose its leader as soon as a move has begun.
+  private CompletableFuture<Void> moveWhileTheTargetFails() {
+    n1.state.subscribeSettings((now, _) -> {
+      if (now.placedZone(EXAMPLE).hasMovesTo() && n1.clockAheadMillis.get() == 0) {
+        groups.get(2).log.leader(false);
+      }
+    });
+    return CompletableFuture.runAsync(() -> move(n1, "example", 2));
+  }
+
+  @Test
+  void aFailedMoveIsCancelledAndIsAProblemUntilItHasEnded() throws Exception {
+    assertCommitted(edit(n1, createZone("example.", 1)));
+    var call = moveWhileTheTargetFails();
+    Poll.until("the move is cancelled", () -> placed(n1, "example.").hasMovesFrom());
+    Poll.until(() -> edit(n1, setAddress("example.", "192.0.2.9")).hasCommitted());
+    assertRefused(Refused.Kind.MOVING, edit(n1, remove("example.")));
+
+    n1.clockAheadMillis.addAndGet(ZoneMoveJob.PHASE_TIMEOUT.toMillis());
+    var failure = assertThrows(ExecutionException.class, call::get);
+    assertTrue(failure.toString().contains("no edits can be made now"), failure.toString());
+    var status = n1.admin().getStatus(StatusRequest.getDefaultInstance());
+    RaisedProblems.assertRaised("zone-move", status);
+    assertFalse(status.getVerdict().getChanges().startsWith("All zones"), status.toString());
+
+    groups.get(2).log.leader(true);
+    Poll.until("the move has ended", () -> placed(n1, "example.").getMove().isEmpty());
+    assertOnlyIn(1, EXAMPLE);
+    Poll.until(() -> !RaisedProblems.isRaised("zone-move", n1.service.problems()));
+  }
+
+  @Test
+  void duringAnUpgradeTheRequestPerformsTheMove() throws Exception {
+    setLevel(FeatureLevel.DRIVEN_MOVES - 1);
+    assertCommitted(edit(n1, createZone("example.", 1)));
+    var details = new CopyOnWriteArrayList<Boolean>();
+    n1.sleeper = _ -> details.add(placed(n1, "example.").hasDetails());
+    move(n1, "example", 2);
+    assertOnlyIn(2, EXAMPLE);
+    assertEquals(List.of(false), details);
+  }
+
+  private Changeset.Builder changeset(ZoneEdit.Builder... zones) {
+    var changeset = Changeset.newBuilder().setRequestId(n1.requestId());
+    List.of(zones).forEach(changeset::addZones);
+    return changeset.setMadeMillis(n1.context.clock().millis());
+  }
+
+  @Test
+  void aRetryIsRecognizedAfterAMoveHasSeparatedItsZones() {
+    assertCommitted(edit(n1, createZone("example.", 1)));
+    assertCommitted(edit(n1, createZone("other.", 1)));
+    var both = changeset(setAddress("example.", "192.0.2.7"), setAddress("other.", "192.0.2.7"));
+    assertCommitted(edit(n1, both));
+    move(n1, "example", 2);
+    assertTrue(edit(n1, both).getCommitted().getRepeated());
+  }
+
+  @Test
+  void theOutcomesOfManyRequestsMoveInSeveralEntries() {
+    assertCommitted(edit(n1, createZone("example.", 1)));
+    var requests = new ArrayList<Changeset.Builder>();
+    for (int i = 0; i < 2_000; i++) {
+      requests.add(changeset(setAddress("example.", "10.0." + i / 250 + "." + i % 250)));
+      assertCommitted(edit(n1, requests.getLast()));
+    }
+    move(n1, "example", 2);
+    var indexes = new HashSet<Long>();
+    for (var request : requests) {
+      indexes.add(groups.get(2).state.outcome(request.getRequestId()).orElseThrow().index());
+    }
+    assertTrue(indexes.size() > 1, indexes.toString());
+  }
+
+  @Test
+  void aRetryWhoseOutcomeTheOldGroupHasDiscardedIsRefusedByTheNewGroup() {
+    assertCommitted(edit(n1, createZone("example.", 1)));
+    var old = changeset(setAddress("example.", "192.0.2.7"));
+    assertCommitted(edit(n1, old));
+    n1.clockAheadMillis.addAndGet(RequestLedger.RETENTION_MILLIS + 10_000);
+    assertCommitted(edit(n1, setAddress("example.", "192.0.2.8")));
+    move(n1, "example", 2);
+    assertRefused(Refused.Kind.EXPIRED, edit(n1, old));
+    assertCommitted(edit(n1, changeset(setAddress("example.", "192.0.2.9"))));
+  }
+
+  @Test
+  void aRetriedCreationDoesNotReserveTheNameOfADeletedZone() {
+    var creation = changeset(createZone("example.", 1));
+    assertCommitted(edit(n1, creation));
+    move(n1, "example", 2);
+    assertTrue(edit(n1, creation).getCommitted().getRepeated());
+    assertCommitted(edit(n1, remove("example.")));
+    assertTrue(edit(n1, creation).getCommitted().getRepeated());
+    assertEquals(Map.of(), n1.state.settings().placedZones());
+  }
+
+  /// A recovery from an outdated copy can remove the zone from the group in which it has arrived.
+  @Test
+  void theOnlyCopyOfAZoneIsNeverRemoved() throws Exception {
+    assertCommitted(edit(n1, createZone("example.", 0)));
+    n1.set(
+        Setting.newBuilder()
+            .setKey(Settings.key(Kind.PLACED_ZONE, "example."))
+            .setPlacedZone(
+                PlacedZone.newBuilder().setGroup(2).setMovesFrom(0).setMove(n1.requestId()))
+            .build());
+    Poll.until("the move has ended", () -> placed(n1, "example.").getMove().isEmpty());
+    assertOnlyIn(0, EXAMPLE);
   }
 
   @Test
@@ -321,21 +406,6 @@ class ZoneMovesTest {
     n2.service.maintenance().runOnce();
   }
 
-  /// No client retries the moves, so the nodes must complete them on their own.
-  @Test
-  void maintenanceCompletesAnInterruptedMove() throws Exception {
-    for (int step = 0; step < 6; step++) {
-      assertCommitted(edit(n1, createZone("z" + step + ".", 1)));
-      var move = crashingAt(step);
-      var zone = ZoneId.ofOrigin("z" + step + ".");
-      assertThrows(IllegalStateException.class, () -> move.move("node n1", zone, 2));
-    }
-    runMaintenanceAnHourLater();
-    for (int step = 0; step < 6; step++) {
-      assertOnlyIn(2, ZoneId.ofOrigin("z" + step + "."));
-    }
-  }
-
   /// An orphaned copy can remain when a delayed step of an abandoned move is still committed.
   @Test
   void maintenanceRemovesAnOrphanedCopy() throws Exception {
@@ -350,6 +420,8 @@ class ZoneMovesTest {
       copyTo(groups.get(group == 1 ? 2 : 1), name);
     }
     runMaintenanceAnHourLater();
+    Poll.until(
+        () -> Stream.of("z0.", "z1.", "z2.").allMatch(it -> placed(n1, it).getMove().isEmpty()));
     assertOnlyIn(1, ZoneId.ofOrigin("z0."));
     assertOnlyIn(2, ZoneId.ofOrigin("z1."));
     assertOnlyIn(1, ZoneId.ofOrigin("z2."));

@@ -25,8 +25,8 @@ import picocli.CommandLine.Parameters;
       "",
       "Queries are answered throughout the move. Changes are delayed briefly,"
           + " but none is lost. The zone keeps its records, its serial and its most"
-          + " recent history. An interrupted move is safe: repeat the command to"
-          + " resume it, or the cluster resumes it after 15 minutes.",
+          + " recent history. The cluster completes the move even if the command"
+          + " is interrupted or a node fails.",
       "",
       "Examples:",
       "  swarmctl zone move example.org 3",

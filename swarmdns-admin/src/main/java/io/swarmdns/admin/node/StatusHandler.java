@@ -18,6 +18,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,7 +47,8 @@ public final class StatusHandler {
       AdminContext context,
       GroupHandlerRegistry groups,
       StatusSources sources,
-      IssuerStore issuer) {
+      IssuerStore issuer,
+      Supplier<List<Problem>> stalledMoves) {
     this.context = context;
     report =
         new StatusReport(
@@ -54,7 +56,8 @@ public final class StatusHandler {
             context.nodes(),
             groups,
             sources,
-            new StatusWarnings(context, sources.clocks(), new IssuerHandler(context, issuer)),
+            new StatusWarnings(
+                context, sources.clocks(), new IssuerHandler(context, issuer), stalledMoves),
             new ProblemList(),
             context.clock().monotonic().millis());
   }

@@ -157,6 +157,9 @@ public record StatusVerdict(SwarmStatus status) {
     if (has(ProblemKind.KEY_SEAL)) {
       limits.add("except for signed zones");
     }
+    if (has(ProblemKind.ZONE_MOVE)) {
+      limits.add("but some changes fail in zones whose move has stalled");
+    }
     var cutOff =
         problems(ProblemKind.LEADER_LINK)
             .flatMap(problem -> problem.getNodesList().stream())

@@ -22,7 +22,11 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Collects the warnings of `swarmctl status`, most urgent first.
-record StatusWarnings(AdminContext context, Supplier<ClockSkew> clocks, IssuerHandler issuer) {
+record StatusWarnings(
+    AdminContext context,
+    Supplier<ClockSkew> clocks,
+    IssuerHandler issuer,
+    Supplier<List<Problem>> stalledMoves) {
   private static final int COUNT_MAX = 100;
 
   /// @param status the report so far, without warnings
@@ -53,6 +57,7 @@ record StatusWarnings(AdminContext context, Supplier<ClockSkew> clocks, IssuerHa
     CertificateSetting.warning(settings, now).ifPresent(warnings::add);
     warnings.addAll(BackupWarnings.of(settings, isStandalone, now));
     quorums.forEach(quorum -> quorum.warning().ifPresent(warnings::add));
+    warnings.addAll(stalledMoves.get());
     warnings.addAll(new HsmReport(context).warnings());
     new ZoneReservations(settings)
         .warnings(now.toEpochMilli())

@@ -1,19 +1,17 @@
 package io.swarmdns.admin.zone;
 
-import io.grpc.Context;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.OrphanCleaner;
 import io.swarmdns.authority.submit.ZoneMove;
-import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.system.TaskMonitor;
 import io.swarmdns.zone.store.ZoneStore;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Cleans up after interrupted edits and interrupted zone moves. Runs once a minute for each
-/// placement group that this node leads.
+/// Cleans up after interrupted edits. Runs once a minute for each placement group that this node
+/// leads.
 public final class GroupMaintenance {
   private static final Duration INTERVAL = Duration.ofMinutes(1);
 
@@ -39,13 +37,8 @@ public final class GroupMaintenance {
         .allow(TaskMonitor.LONG_STEP);
   }
 
-  /// Runs one cleanup on the calling thread. Calls to other nodes are made with the permissions of
-  /// this node's Unix socket. Not thread-safe.
+  /// Runs one cleanup on the calling thread. Not thread-safe.
   public void runOnce() {
-    Context.ROOT.withValue(Caller.KEY, new Caller.LocalOwner()).run(this::cleanGroups);
-  }
-
-  private void cleanGroups() {
     var groups = groupHandlers.all().stream().map(GroupHandlers::group).toList();
     cleaners.keySet().retainAll(groups.stream().map(GroupContext::store).toList());
     try {
@@ -64,7 +57,6 @@ public final class GroupMaintenance {
 
   private OrphanCleaner cleaner(GroupContext group) {
     var root = context.rootGroup();
-    return new OrphanCleaner(
-        context.node(), group, root, context.settings(), context.settings(group), moves);
+    return new OrphanCleaner(context.node(), group, root, context.settings(), moves);
   }
 }

@@ -200,11 +200,15 @@ final class ModelNode implements HealthView, AutoCloseable {
 
   /// Sends an UPDATE, or a transfer request for a zone that fits into one message.
   Message request(Message request, Model.Client client) throws IOException {
+    return request(request, client, RelayedQuery.Way.TCP);
+  }
+
+  Message request(Message request, Model.Client client, RelayedQuery.Way way) throws IOException {
     var query =
         RelayedQuery.newBuilder()
             .setMessage(ByteString.copyFrom(request.toWire()))
             .setClientLow(client.address)
-            .setWay(RelayedQuery.Way.TCP);
+            .setWay(way);
     var responses = new ArrayList<RequestAnswer>();
     RequestsGrpc.newBlockingStub(node.channelTo(node.name).orElseThrow())
         .answer(query.build())

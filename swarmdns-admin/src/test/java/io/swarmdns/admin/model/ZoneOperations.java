@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.model.ModelRRset.RRsetKey;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingStub;
@@ -26,6 +25,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
@@ -327,44 +327,41 @@ final class ZoneOperations {
   }
 
   /// Moves a zone. Sometimes another client makes it private before its overlay has followed.
-  static void move(Step step) {
+  static void move(Step step) throws Exception {
     var id = step.zone(_ -> true);
     var zone = step.model.zone(id);
     zone.group = (zone.group + 1 + step.random.nextInt(2)) % (ModelCluster.LAST_GROUP + 1);
     step.mustRefuseIf(zone.isOverlay);
     step.model.overlayOf(id).ifPresent(overlay -> overlay.group = zone.group);
     var isPending = new AtomicBoolean(step.oneIn(4));
-    step.cluster
-        .nodes()
-        .forEach(each ->
-            each.node.sleeper =
-                _ -> {
-                  if (isPending.getAndSet(false)) {
-                    step.model.makePrivate(id);
-                    step.call(
-                        AdminBlockingStub::setZonePrivacy,
-                        ZonePrivacyRequest.class,
-                        "origin: '" + id + "' private: true");
-                    step.model
-                        .overlayOf(id)
-                        .ifPresent(_ -> {
-                          if (!step.cluster
-                              .holder()
-                              .node
-                              .context
-                              .served()
-                              .isPrivate(ZoneId.parse(Model.IN_VIEW))) {
-                            throw Status.ABORTED
-                                .withDescription("the overlay is still public")
-                                .asRuntimeException();
-                          }
-                        });
-                  }
-                });
+    var meanwhile = new FutureTask<Void>(() -> makePrivateDuringMove(step, id), null);
+    for (var each : step.cluster.nodes()) {
+      each.node.sleeper =
+          _ -> {
+            if (isPending.getAndSet(false)) {
+              meanwhile.run();
+            }
+          };
+    }
     step.call(
         AdminBlockingStub::moveZone,
         MoveZoneRequest.class,
         "origin: '%s' group: %d".formatted(id, zone.group));
+    if (meanwhile.isDone()) {
+      meanwhile.get(); // The job would have swallowed a failure.
+    }
+  }
+
+  private static void makePrivateDuringMove(Step step, String id) {
+    step.model.makePrivate(id);
+    step.call(
+        AdminBlockingStub::setZonePrivacy,
+        ZonePrivacyRequest.class,
+        "origin: '" + id + "' private: true");
+    var served = step.cluster.holder().node.context.served();
+    assertTrue(
+        step.model.overlayOf(id).isEmpty() || served.isPrivate(ZoneId.parse(Model.IN_VIEW)),
+        "the overlay is still public");
   }
 
   static void togglePrivacy(Step step) throws Exception {

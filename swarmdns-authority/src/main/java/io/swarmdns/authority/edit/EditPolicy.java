@@ -3,8 +3,10 @@ package io.swarmdns.authority.edit;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.GroupContents;
+import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.HistoryRecord.Source;
 import io.swarmdns.proto.Refused.Kind;
+import io.swarmdns.proto.View;
 import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
@@ -12,6 +14,7 @@ import io.swarmdns.zone.store.EditOperation;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneVersion;
+import java.util.List;
 
 /// Decides whether a zone accepts an edit from a given source. Edits are restricted in three cases:
 /// the zone's data comes from a zone file or a primary server, the whole zone is being signed, or
@@ -59,6 +62,9 @@ record EditPolicy(GroupContents state) {
     if (edit instanceof ZoneEditRequest.Removal && source instanceof EditSource.User) {
       checkUnreferenced(zone);
     }
+    if (edit instanceof ZoneEditRequest.Removal && !(source instanceof EditSource.Move)) {
+      checkNotMoving(zone);
+    }
     checkPlacement(edit, source instanceof EditSource.Move(var id) ? id : ByteString.EMPTY);
   }
 
@@ -83,6 +89,19 @@ record EditPolicy(GroupContents state) {
             "view %s refers to the zone; first run: swarmctl view set %1$s --remove-reference %2$s"
                 .formatted(ShellCommand.word(view.getName()), ShellCommand.word(zone)));
       }
+    }
+  }
+
+  /// A deletion releases the zone's name, which a move needs until it has removed the other copy.
+  /// The zones in views may be overlays that are still following their base zone.
+  private void checkNotMoving(ZoneId zone) throws ChangesetRefused {
+    var cluster = state.clusterSettings();
+    boolean isMoving = cluster.isMoving(zone);
+    for (var view : zone.isInDefaultView() ? cluster.views() : List.<View>of()) {
+      isMoving |= cluster.isMoving(new ZoneId(zone.origin(), view.getName()));
+    }
+    if (isMoving) {
+      throw new ChangesetRefused(ZoneMessages.moving(zone));
     }
   }
 
@@ -211,10 +230,7 @@ record EditPolicy(GroupContents state) {
             "this move of the zone to another placement group is no longer in progress");
       }
     } else if (!placed.getMove().isEmpty() && !placed.hasMovesFrom()) {
-      throw new ChangesetRefused(
-          Kind.MOVING,
-          zone,
-          "the zone is being moved to another placement group: retry in a moment");
+      throw new ChangesetRefused(ZoneMessages.moving(zone));
     } else if (placed.getGroup() != 0) {
       boolean mustBeNew = edit instanceof ZoneEditRequest.FullZone whole && whole.mustBeNew();
       throw new ChangesetRefused(

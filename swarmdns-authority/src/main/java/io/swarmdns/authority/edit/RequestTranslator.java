@@ -46,6 +46,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Translates edit requests into changes for the zone store, and the store's results into messages
@@ -434,6 +435,15 @@ record RequestTranslator(GroupContents state, EditPolicy policy) {
         }
       }
       finished.addZones(message);
+    }
+    if (state.featureLevel() >= FeatureLevel.DRIVEN_MOVES) {
+      var changed =
+          proposal.resultsInViews().stream().map(InView::zone).collect(Collectors.toSet());
+      for (var edit : request.zones()) {
+        if (!changed.contains(edit.zone())) {
+          finished.addUnchangedZones(edit.zone().toString());
+        }
+      }
     }
     return finished.build();
   }

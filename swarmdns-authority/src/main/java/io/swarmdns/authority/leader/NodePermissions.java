@@ -101,6 +101,7 @@ public final class NodePermissions {
         !change.getStartsSpan()
             && !change.getTimesOnly()
             && change.getExpiredZonesCount() == 0
+            && change.getMovedOutcomesCount() == 0
             && change.getSetList().stream().allMatch(setting -> maySet(node, setting, change))
             && change.getRemoveList().stream().allMatch(key -> mayRemove(node, key, change));
     return isOwn ? Optional.empty() : rejectIfRestricted(cluster, node);

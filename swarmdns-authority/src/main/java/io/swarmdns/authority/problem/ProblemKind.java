@@ -37,6 +37,11 @@ public enum ProblemKind {
       "cluster#placement-groups",
       "Placement groups have too few ready copies",
       "Start or add primary nodes, or lower --copies; see swarmctl group list"),
+  ZONE_MOVE(
+      WARNING,
+      "cluster#placement-groups",
+      "The move of a zone has stalled",
+      "The move continues when both placement groups have a leader and all live nodes have caught up; see swarmctl group list"),
   NODE_UNREACHABLE(
       CRITICAL,
       "cluster#remove-replace-or-move-a-node",

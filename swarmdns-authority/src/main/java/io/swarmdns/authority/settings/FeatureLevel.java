@@ -148,8 +148,9 @@ public final class FeatureLevel {
   /// The zone defaults and catalog templates can have new zones signed.
   public static final int DEFAULT_SIGNING = 13;
 
-  /// The outcomes of a zone's recent requests move with the zone to another placement group.
-  public static final int MOVED_OUTCOMES = 14;
+  /// Every leader completes the moves of its group's zones, and the outcomes of recent requests
+  /// move with a zone.
+  public static final int DRIVEN_MOVES = 14;
 
   /// The state of a node's vault includes the node's external vaults and retention period.
   public static final int VAULT_CONFIGURATIONS = 14;

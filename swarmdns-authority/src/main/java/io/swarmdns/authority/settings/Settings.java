@@ -368,6 +368,11 @@ public final class Settings {
     return placedZones.getOrDefault(zone, PlacedZone.getDefaultInstance());
   }
 
+  /// Whether a move of the zone to another placement group has begun, and has not ended.
+  public boolean isMoving(ZoneId zone) {
+    return !placedZone(zone).getMove().isEmpty();
+  }
+
   /// Whether a move to another placement group is creating or removing this group's copy of the
   /// zone. Users do not see such a step as a creation or deletion of the zone.
   public boolean isMoveCopy(ZoneId zone) {

@@ -11,6 +11,7 @@ import io.swarmdns.proto.AuditEntry;
 import io.swarmdns.proto.FinishedChangeset;
 import io.swarmdns.proto.Lineage;
 import io.swarmdns.proto.LogEntry;
+import io.swarmdns.proto.MovedOutcomes;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.ReplacedTtl;
 import io.swarmdns.proto.SettingKey;
@@ -278,6 +279,11 @@ public final class GroupState extends GroupContents implements LogStateMachine {
     return ledger.find(request);
   }
 
+  /// Returns the outcomes that must move with a zone to another placement group.
+  public MovedOutcomes outcomesOf(ZoneId zone) {
+    return ledger.outcomesOf(zone.toString());
+  }
+
   /// The log timestamp up to which the outcomes of requests might have been discarded.
   public long forgottenUntilMillis() {
     return ledger.forgottenUntilMillis();
@@ -420,7 +426,7 @@ public final class GroupState extends GroupContents implements LogStateMachine {
     // with the same request ID must be processed again.
     if (!(result instanceof ApplyResult.Denied denied
         && denied.refused().getKind() == Refused.Kind.STALE)) {
-      remember(changeset.getRequestId(), entry.getTimeMillis(), result);
+      remember(changeset.getRequestId(), entry, result, changeset.getUnchangedZonesList());
     }
     return result;
   }
@@ -446,6 +452,9 @@ public final class GroupState extends GroupContents implements LogStateMachine {
       result = new ApplyResult.Denied(index, refused);
     } else {
       change.getExpiredZonesList().forEach(zones::expire);
+      change
+          .getMovedOutcomesList()
+          .forEach(moved -> ledger.adopt(moved, index, entry.getTimeMillis()));
       if (audit.isPresent() && !change.getTimesOnly()) {
         AuditEntries.of(index, entry, change, settings).ifPresent(audited::add);
       }
@@ -454,13 +463,14 @@ public final class GroupState extends GroupContents implements LogStateMachine {
           Settings.keys(change).collect(Collectors.toSet()));
       result = new ApplyResult.Done(index, List.of());
     }
-    remember(change.getRequestId(), entry.getTimeMillis(), result);
+    remember(change.getRequestId(), entry, result, List.of());
     return result;
   }
 
-  private void remember(ByteString request, long timeMillis, ApplyResult result) {
+  private void remember(
+      ByteString request, LogEntry entry, ApplyResult result, List<String> unchangedZones) {
     if (!request.isEmpty()) {
-      ledger.put(request, new RequestLedger.Outcome(timeMillis, result));
+      ledger.put(request, RequestLedger.Outcome.of(entry.getTimeMillis(), result, unchangedZones));
     }
   }
 
@@ -499,6 +509,9 @@ public final class GroupState extends GroupContents implements LogStateMachine {
     }
     if (level >= FeatureLevel.ONE_LIFE_CYCLE) {
       header.setSettingsIndex(settings.order().latest());
+    }
+    if (level >= FeatureLevel.DRIVEN_MOVES) {
+      header.setForgottenUntilMillis(ledger.forgottenUntilMillis());
     }
     return SnapshotWriter.freeze(header.build(), settings, ledger, zones, store);
   }
@@ -566,7 +579,7 @@ public final class GroupState extends GroupContents implements LogStateMachine {
       }
       restored.moveHistoriesTo(zones);
       ixfrJournal.ifPresent(file -> zones.restoreJournal(file.read()));
-      ledger.replaceBy(restored.requests());
+      ledger.replaceBy(restored.requests(), restored.forgottenUntilMillis());
       arrivals.reset(last.index());
       uploads.clear();
       defect = null;
@@ -612,7 +625,7 @@ public final class GroupState extends GroupContents implements LogStateMachine {
     proposedVersions.discard();
     store.commitInViews(removalsExcept(_ -> false));
     zones.clear();
-    ledger.replaceBy(Map.of());
+    ledger.replaceBy(Map.of(), 0);
     arrivals.reset(0);
     uploads.clear();
     defect = null;

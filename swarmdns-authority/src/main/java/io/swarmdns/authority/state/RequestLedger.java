@@ -2,8 +2,11 @@ package io.swarmdns.authority.state;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.swarmdns.proto.MovedOutcomes;
 import io.swarmdns.proto.RequestOutcome;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -30,19 +33,27 @@ public final class RequestLedger {
   /// The recorded outcome of one request.
   ///
   /// @param timeMillis the timestamp of the log entry, by the leader's clock
+  /// @param zoneBits has the bit of each zone of the request, so that a search parses few outcomes
   /// @param packed a serialized [RequestOutcome], which needs half the memory of the parsed objects
-  public record Outcome(long timeMillis, ByteString packed) {
-    public Outcome(long timeMillis, ApplyResult result) {
-      this(timeMillis, pack(result));
-    }
-
-    private static ByteString pack(ApplyResult result) {
-      var message = RequestOutcome.newBuilder().setIndex(result.index());
+  public record Outcome(long timeMillis, long zoneBits, ByteString packed) {
+    static Outcome of(long timeMillis, ApplyResult result, List<String> unchangedZones) {
+      var message = RequestOutcome.newBuilder().setTimeMillis(timeMillis).setIndex(result.index());
       switch (result) {
-        case ApplyResult.Done(long _, var serials) -> message.addAllZones(serials);
+        case ApplyResult.Done(long _, var serials) ->
+            message.addAllZones(serials).addAllUnchangedZones(unchangedZones);
         case ApplyResult.Denied(long _, var refused) -> message.setRefused(refused);
       }
-      return message.build().toByteString();
+      return of(message);
+    }
+
+    static Outcome of(RequestOutcome.Builder message) {
+      long zoneBits = 0;
+      for (var zone : zones(message)) {
+        zoneBits |= bit(zone);
+      }
+      long timeMillis = message.getTimeMillis();
+      return new Outcome(
+          timeMillis, zoneBits, message.clearRequestId().clearTimeMillis().build().toByteString());
     }
 
     RequestOutcome.Builder message() {
@@ -69,6 +80,46 @@ public final class RequestLedger {
   synchronized void put(ByteString request, Outcome outcome) {
     forget(outcome.timeMillis());
     byRequest.put(request, outcome);
+  }
+
+  private static List<String> zones(RequestOutcome.Builder message) {
+    var zones = new ArrayList<>(message.getUnchangedZonesList());
+    message.getZonesList().forEach(zone -> zones.add(zone.getOrigin()));
+    return zones;
+  }
+
+  private static long bit(String zone) {
+    return 1L << Math.floorMod(zone.hashCode(), Long.SIZE);
+  }
+
+  /// Returns the outcomes of the requests that a zone has accepted, for its next placement group.
+  synchronized MovedOutcomes outcomesOf(String zone) {
+    var moved = MovedOutcomes.newBuilder().setForgottenUntilMillis(forgottenUntilMillis);
+    long bit = bit(zone);
+    byRequest.forEach((request, outcome) -> {
+      if ((outcome.zoneBits() & bit) != 0) {
+        var message = outcome.message();
+        if (zones(message).contains(zone)) {
+          moved.addOutcomes(message.setRequestId(request));
+        }
+      }
+    });
+    return moved.build();
+  }
+
+  /// Adds the outcomes of another placement group as outcomes of the given log entry, because a
+  /// client waits until the nodes of this group have applied the index of its outcome.
+  synchronized void adopt(MovedOutcomes moved, long index, long timeMillis) {
+    for (var outcome : moved.getOutcomesList()) {
+      if (!byRequest.containsKey(outcome.getRequestId())) {
+        put(
+            outcome.getRequestId(),
+            Outcome.of(outcome.toBuilder().setIndex(index).setTimeMillis(timeMillis)));
+      }
+    }
+    // The other group's clock may be ahead, and a future time would disable the check of the age.
+    forgottenUntilMillis =
+        Math.max(forgottenUntilMillis, Math.min(timeMillis, moved.getForgottenUntilMillis()));
   }
 
   /// The log timestamp up to which outcomes might have been discarded. The outcomes of all later
@@ -105,9 +156,11 @@ public final class RequestLedger {
     return byRequest;
   }
 
-  /// Replaces all request outcomes with those from a snapshot. A snapshot does not record
+  /// Replaces all request outcomes with those from a snapshot. Older snapshots do not record
   /// [#forgottenUntilMillis], so the latest value that is consistent with the snapshot is assumed.
-  synchronized void replaceBy(Map<ByteString, Outcome> others) {
+  ///
+  /// @param recordedMillis the snapshot's [#forgottenUntilMillis], or 0
+  synchronized void replaceBy(Map<ByteString, Outcome> others, long recordedMillis) {
     byRequest.clear();
     byRequest.putAll(others);
     forgottenUntilMillis = 0;
@@ -120,5 +173,6 @@ public final class RequestLedger {
       forgottenUntilMillis =
           Math.max(forgottenUntilMillis, byRequest.firstEntry().getValue().timeMillis());
     }
+    forgottenUntilMillis = Math.max(forgottenUntilMillis, recordedMillis);
   }
 }

@@ -8,7 +8,6 @@ import io.swarmdns.authority.state.DeletedZoneStore.Tombstone;
 import io.swarmdns.authority.state.GroupState.Position;
 import io.swarmdns.authority.state.ZoneLedger.ReplicatedZone;
 import io.swarmdns.proto.Lineage;
-import io.swarmdns.proto.RequestOutcome;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SnapshotDeletedZone;
 import io.swarmdns.proto.SnapshotHeader;
@@ -120,6 +119,10 @@ public final class SnapshotReader implements AutoCloseable {
     return requests;
   }
 
+  long forgottenUntilMillis() {
+    return header.getForgottenUntilMillis();
+  }
+
   boolean hasZone(ZoneId zone) {
     return zones.containsKey(zone);
   }
@@ -174,7 +177,9 @@ public final class SnapshotReader implements AutoCloseable {
           advance();
         }
         case REQUEST -> {
-          requests.put(next.getRequest().getRequestId(), outcome(next.getRequest()));
+          requests.put(
+              next.getRequest().getRequestId(),
+              RequestLedger.Outcome.of(next.getRequest().toBuilder()));
           advance();
         }
         case ZONE -> {
@@ -195,12 +200,6 @@ public final class SnapshotReader implements AutoCloseable {
           "the number of zones or parts in the snapshot does not match its trailer");
     }
     settings = Settings.of(allSettings);
-  }
-
-  private static RequestLedger.Outcome outcome(RequestOutcome message) {
-    return new RequestLedger.Outcome(
-        message.getTimeMillis(),
-        message.toBuilder().clearRequestId().clearTimeMillis().build().toByteString());
   }
 
   private void readZone(SnapshotZone message) throws IOException {

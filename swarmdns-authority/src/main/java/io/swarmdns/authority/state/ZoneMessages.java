@@ -197,4 +197,12 @@ public final class ZoneMessages {
         .addProblems(TextProblem.newBuilder().setMessage(problem).setAdvice(advice))
         .build();
   }
+
+  /// Returns the rejection of a request that has met a move of its zone.
+  public static Refused moving(ZoneId zone) {
+    return refused(
+        Refused.Kind.MOVING,
+        Optional.of(zone),
+        "the zone is being moved to another placement group: retry in a moment");
+  }
 }

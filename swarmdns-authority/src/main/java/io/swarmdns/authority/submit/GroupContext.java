@@ -2,6 +2,7 @@ package io.swarmdns.authority.submit;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditPreview;
 import io.swarmdns.authority.leader.LeaderClient;
@@ -77,6 +78,16 @@ public record GroupContext(
   public OptionalLong majorityMillis(NodeClock clock) {
     long voters = log.status().members().stream().filter(it -> it.vote().isVoting()).count();
     return clock.majorityMillis((int) voters / 2 + 1);
+  }
+
+  /// Like [#catchUp], but returns false instead of throwing.
+  boolean tryCatchUp() {
+    try {
+      catchUp();
+      return true;
+    } catch (StatusRuntimeException _) {
+      return false;
+    }
   }
 
   /// Waits until this node has applied every edit that was acknowledged to any client before this

@@ -14,8 +14,8 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Cleans up after interrupted edits and zone moves in a placement group. Acts only on the group's
-/// leader. Confined to one thread; the methods block.
+/// Cleans up after interrupted edits in a placement group. Acts only on the group's leader.
+/// Confined to one thread; the methods block.
 public final class OrphanCleaner {
   private static final Logger LOG = LoggerFactory.getLogger(OrphanCleaner.class);
 
@@ -23,7 +23,6 @@ public final class OrphanCleaner {
   private final GroupContext group;
   private final GroupContext rootGroup;
   private final SettingsWriter clusterSettings;
-  private final SettingsWriter groupSettings;
   private final ZoneMove moves;
   private final ZoneLifetimes lifetimes;
   private final ZonePrivacy privacy;
@@ -37,19 +36,16 @@ public final class OrphanCleaner {
   /// @param node this node's name
   /// @param rootGroup placement group 0
   /// @param clusterSettings changes the cluster-wide settings
-  /// @param groupSettings changes the group's own settings
   public OrphanCleaner(
       String node,
       GroupContext group,
       GroupContext rootGroup,
       SettingsWriter clusterSettings,
-      SettingsWriter groupSettings,
       ZoneMove moves) {
     author = "node " + node;
     this.group = group;
     this.rootGroup = rootGroup;
     this.clusterSettings = clusterSettings;
-    this.groupSettings = groupSettings;
     this.moves = moves;
     lifetimes = new ZoneLifetimes(rootGroup, clusterSettings);
     privacy = new ZonePrivacy(group, clusterSettings);
@@ -91,8 +87,7 @@ public final class OrphanCleaner {
         Orphans.find(
             group.number(),
             rootGroup.state().settings().placedZones(),
-            group.store().current().zones().stream().map(Zone::id).toList(),
-            group.state().settings().placedZones());
+            group.store().current().zones().stream().map(Zone::id).toList());
     var own = group.state().settings(); // Only group 0 has signing state.
     own.all(Kind.SIGNED_ZONE).stream()
         .map(setting -> ZoneId.parse(setting.getKey().getName()))
@@ -113,23 +108,12 @@ public final class OrphanCleaner {
       case Orphans.UnpublishedZone(var zone, var placed) ->
           clusterSettings.tryChange(
               author, now -> ZoneNameRegistry.publishChange(now, List.of(zone), placed::equals));
-      case Orphans.StaleMoveMark(var zone, var mark) ->
-          groupSettings.tryChange(author, now -> without(now, zone, mark));
       case Orphans.UnregisteredZone(var zone) ->
           clusterSettings.tryChange(author, now -> reserveName(now, zone));
       case Orphans.StaleCopy(var zone, PlacedZone _) ->
           moves.removeCopy(author, zone, group.number());
       case Orphans.LeftoverKeys(var zone) -> lifetimes.reconcile(author, zone);
-      case Orphans.StalledMove(var zone, PlacedZone _) -> moves.resume(author, zone);
     }
-  }
-
-  private static Optional<SettingsChange.Builder> without(
-      Settings now, ZoneId zone, PlacedZone placed) {
-    return now.get(Kind.PLACED_ZONE, zone.toString())
-        .filter(setting -> setting.getPlacedZone().equals(placed))
-        .map(setting ->
-            SettingsChange.newBuilder().addExpected(setting).addRemove(setting.getKey()));
   }
 
   private Optional<SettingsChange.Builder> reserveName(Settings now, ZoneId zone) {

@@ -45,48 +45,32 @@ final class Orphans {
   /// DNSSEC keys that are still assigned to the name of a deleted zone.
   record LeftoverKeys(ZoneId zone) implements Orphan {}
 
-  /// A zone move that was started, but that no node is continuing.
-  record StalledMove(ZoneId zone, PlacedZone placed) implements Orphan {}
-
-  /// A placement group's setting that still locks a zone for a move, although the move has ended.
-  record StaleMoveMark(ZoneId zone, PlacedZone mark) implements Orphan {}
-
   /// Returns the current inconsistencies. Some of them might belong to operations that are still in
   /// progress.
   ///
   /// @param group the placement group's number; 0 for the group that all nodes hold
   /// @param placed the zone placements in the cluster-wide settings
   /// @param zones the zones that the group contains
-  /// @param marks the entries in the group's own settings that lock zones for a move
-  static Set<Orphan> find(
-      int group,
-      Map<ZoneId, PlacedZone> placed,
-      Collection<ZoneId> zones,
-      Map<ZoneId, PlacedZone> marks) {
+  static Set<Orphan> find(int group, Map<ZoneId, PlacedZone> placed, Collection<ZoneId> zones) {
     var orphans = new HashSet<Orphan>();
     var there = new HashSet<>(zones);
     placed.forEach((zone, place) -> {
       boolean isThere = there.remove(zone);
+      if (!place.getMove().isEmpty()) {
+        return; // The leader is completing the move.
+      }
       if (place.getGroup() == group) {
-        if (!place.getMove().isEmpty()) {
-          orphans.add(new StalledMove(zone, place));
-        } else if (!isThere) {
+        if (!isThere) {
           orphans.add(new UnusedName(zone, place));
         } else if (!place.getMaker().isEmpty()) {
           orphans.add(new UnpublishedZone(zone, place));
         }
-      } else if (isThere && place.getMove().isEmpty() && place.getMaker().isEmpty()) {
+      } else if (isThere && place.getMaker().isEmpty()) {
         orphans.add(new StaleCopy(zone, place));
       }
     });
     if (group != 0) {
       there.forEach(zone -> orphans.add(new UnregisteredZone(zone)));
-      marks.forEach((zone, mark) -> {
-        var place = placed.getOrDefault(zone, PlacedZone.getDefaultInstance());
-        if (!place.getMove().equals(mark.getMove())) {
-          orphans.add(new StaleMoveMark(zone, mark));
-        }
-      });
     }
     return orphans;
   }

@@ -223,6 +223,9 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
       throws InterruptedException {
     var edit = change.upload().toBuilder();
     if (base.becomesPrivate(loaded.version())) {
+      if (names.isMoving(job.zone())) { // Only the change of privacy would succeed.
+        return new EditOutcome.Rejected(ZoneMessages.moving(job.zone()));
+      }
       var outcome = names.privacy().makePrivate(edit.getAuthor(), job.zone());
       if (!(outcome instanceof EditOutcome.Committed)) {
         return outcome;

@@ -1,8 +1,11 @@
 package io.swarmdns.authority.submit;
 
+import static io.swarmdns.authority.submit.ZoneMoveCopier.refused;
+
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.leader.LeaderClient;
+import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.PlacedZone;
 import io.swarmdns.proto.Refused;
@@ -12,27 +15,26 @@ import io.swarmdns.system.ShellCommand;
 import io.swarmdns.system.Sleeper;
 import io.swarmdns.zone.name.ZoneId;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 
-/// Moves a zone from one placement group to another. The progress is stored in the cluster-wide
-/// settings, so any node can resume an interrupted move. A move has two phases:
+/// Moves a zone from one placement group to another. A request only begins the move. The progress
+/// is stored in the cluster-wide settings, and the leader of the zone's group performs each phase:
 ///
 /// 1. *copying* (`moves_to`): both groups reject all edits of the zone except those of the move.
-///    The zone is copied to the new group. Once that group's nodes have the copy, the settings
-///    record the new location.
-/// 2. *clearing* (`moves_from`): the zone accepts edits again. Once every live node knows the new
-///    location, the old copy is removed.
+///    The zone and the outcomes of its recent requests are copied to the new group. Once that
+///    group's nodes have the copy, the settings record the new location, and the moves of the
+///    overlays begin.
+/// 2. *clearing* (`moves_from`): the zone accepts edits again, but cannot be deleted yet. Once
+///    every live node knows the new location, the old copy is removed.
 ///
-/// If copying fails, the move is aborted: the zone stays in the old group, and the new group's copy
-/// is removed. Any step can safely be repeated, run on two nodes at once, or run late, because each
-/// settings change is conditional on the value that was read, and a group rejects edits of a move
-/// that has ended. Thread-safe; the methods block.
+/// If copying fails, the move is cancelled: the zone stays in the old group, and the new group's
+/// copy is removed. Any step can safely be repeated, run on two nodes at once, or run late, because
+/// each settings change is conditional on the value that was read, and a group rejects edits of a
+/// move that has ended. Thread-safe; the methods block, and return the reason for a failure.
 public final class ZoneMove {
-  /// The maximum number of steps per call. This is more than a move needs, even if an earlier move
-  /// must be aborted first.
-  private static final int STEPS_MAX = 8;
-
   private final MoveContext context;
   private final SettingsWriter settings;
   private final ZoneMoveCopier copier;
@@ -50,7 +52,11 @@ public final class ZoneMove {
       IntFunction<LeaderClient> leaders,
       ReplicaCheck replicas,
       Sleeper sleeper,
-      SecureRandom random) {}
+      SecureRandom random) {
+    Settings cluster() {
+      return rootGroup.state().settings();
+    }
+  }
 
   /// Checks which nodes have a copy of a zone.
   @FunctionalInterface
@@ -75,48 +81,181 @@ public final class ZoneMove {
     copier = new ZoneMoveCopier(context);
   }
 
-  /// Moves a zone, or resumes an interrupted move. Must be called on a node that holds the zone's
-  /// current placement group.
-  ///
-  /// @return the reason for the failure; empty if the zone is now in the target group
-  public Optional<Refused> move(String author, ZoneId zone, int target)
+  /// Begins a move. Must be called on a node that holds the zone's current placement group.
+  public Optional<Refused> begin(String author, ZoneId zone, int target)
       throws InterruptedException {
-    Optional<Refused> failed = Optional.empty();
-    for (int i = 0; i < STEPS_MAX; i++) {
-      var now = placed(zone);
-      Optional<Refused> rejection;
-      if (now.hasMovesFrom()) {
-        rejection = removeCopy(author, zone, now);
-        if (rejection.isPresent() && now.getGroup() == target) {
-          return Optional.empty(); // the zone has moved; the old copy is removed later
-        }
-      } else if (now.getGroup() == target) {
-        return Optional.empty();
-      } else if (failed.isPresent()) {
-        return failed;
-      } else if (now.hasMovesTo() && now.getMovesTo() == target) {
-        failed = copier.copy(author, zone, now);
-        rejection = change(author, zone, now, failed.isEmpty() ? arrived(now) : aborted(now));
-      } else {
-        rejection = begin(author, zone, now, target);
-      }
-      if (rejection.isPresent()) {
-        return failed.isPresent() ? failed : rejection;
-      }
+    var now = placed(zone);
+    var here = context.groups().apply(now.getGroup());
+    if (!now.getMove().isEmpty() || here.isEmpty() || !now.getMaker().isEmpty()) {
+      return refused(
+          Refused.Kind.MOVING, zone, "the zone is currently being created or moved: retry later");
     }
-    return Optional.of(
-        Refusals.of(
-            Refused.Kind.STALE, zone, "another request is also moving the zone: retry later", ""));
+    var rejection = rejection(zone, here.get(), target);
+    if (rejection.isEmpty()) { // Otherwise the move would lock the zone, and then be cancelled.
+      rejection = copier.probe(zone, target);
+    }
+    return rejection.isPresent()
+        ? rejection
+        : change(author, zone, now, begun(author, here.get(), zone, target));
   }
 
-  /// Like [#move], but moves the zone's overlays afterwards. An overlay can only be moved to the
-  /// group of its base zone.
+  /// Performs the current phase of a zone's move, if there is one. The copying phase requires a
+  /// node that holds the zone.
   ///
-  /// @param from the zone's current placement group
-  public Optional<Refused> moveWithOverlays(
-      String author, GroupContext from, ZoneId zone, int target) throws InterruptedException {
+  /// @param substitute the author of the steps, if the move does not record its author
+  public Optional<Refused> advance(String substitute, ZoneId zone) throws InterruptedException {
+    var now = placed(zone);
+    var author = now.getDetails().getAuthor().isEmpty() ? substitute : now.getDetails().getAuthor();
+    var here = context.groups().apply(now.getGroup());
+    if (now.hasMovesFrom()) {
+      return clear(author, zone, now, here);
+    }
+    return now.hasMovesTo() && here.isPresent()
+        ? copy(author, zone, now, here.get())
+        : Optional.empty();
+  }
+
+  private Optional<Refused> copy(String author, ZoneId zone, PlacedZone now, GroupContext source)
+      throws InterruptedException {
+    var rejection = copier.lock(author, zone, now, source);
+    if (rejection.isPresent()) {
+      return rejection;
+    }
+    if (lacks(source, zone)) { // The zone was deleted just before it was locked.
+      return release(author, zone, now, source);
+    }
+    var failure = copier.copy(author, zone, now, source);
+    if (failure.isEmpty()) {
+      return change(author, zone, now, cluster -> arrival(author, cluster, zone, source));
+    }
+    var cancelled = now.toBuilder().setMovesFrom(now.getMovesTo()).clearMovesTo();
+    if (now.hasDetails()) {
+      cancelled.getDetailsBuilder().setFailure(failure.get());
+    }
+    var _ = change(author, zone, now, cancelled.build());
+    return failure;
+  }
+
+  /// Builds the change that records the new location, and begins the moves of the overlays.
+  private SettingsChange.Builder arrival(
+      String author, Settings cluster, ZoneId zone, GroupContext source) {
+    var now = cluster.placedZone(zone);
+    int target = now.getMovesTo();
+    var arrived = now.toBuilder().setGroup(target).setMovesFrom(now.getGroup()).clearMovesTo();
+    var change = change(cluster, zone, arrived.build());
+    for (var overlay : source.store().overlays().of(zone)) {
+      if (isLeftIn(source, overlay)) {
+        change.mergeFrom(change(cluster, overlay, begun(author, source, overlay, target)).build());
+      }
+    }
+    return change;
+  }
+
+  /// @param here the zone's group, if this node holds it
+  private Optional<Refused> clear(
+      String author, ZoneId zone, PlacedZone now, Optional<GroupContext> here)
+      throws InterruptedException {
+    var rejection = copier.unlock(author, zone, now);
+    if (rejection.isPresent()) {
+      return rejection;
+    }
+    var lacking = here.filter(group -> lacks(group, zone));
+    if (lacking.isPresent() && lacking.get().state().deletedZone(zone).isEmpty()) {
+      // A recovery of the group has lost the zone, so the other copy is the only one.
+      return release(author, zone, now, lacking.get());
+    }
+    if (here.isPresent()) {
+      new ZonePrivacy(here.get(), settings).completeAfterMove(author, zone);
+    }
+    rejection = copier.removeOldCopy(author, zone, now);
+    if (rejection.isPresent()) {
+      return rejection;
+    }
+    return lacking.isPresent()
+        ? release(author, zone, now, lacking.get())
+        : change(
+            author, zone, now, now.toBuilder().clearMovesFrom().clearMove().clearDetails().build());
+  }
+
+  /// Whether a group is known not to contain a zone.
+  private static boolean lacks(GroupContext group, ZoneId zone) {
+    return !group.state().has(zone) && group.tryCatchUp() && !group.state().has(zone);
+  }
+
+  /// Ends the move of a zone that no longer exists, and completes the deletion.
+  private Optional<Refused> release(String author, ZoneId zone, PlacedZone seen, GroupContext group)
+      throws InterruptedException {
+    var names = new ZoneNameRegistry(group, context.rootGroup(), settings);
+    var outcome =
+        settings.tryChange(
+            author, now -> names.releaseChange(now, List.of(zone), (_, it) -> it.equals(seen)));
+    return outcome instanceof SettingsWriter.Outcome.Failed failed
+        ? Optional.of(failed.retryable(zone, "cannot release the name of the deleted zone"))
+        : names.lifetimes().reconcile(author, zone);
+  }
+
+  /// Unlocks a zone in a group, if a late step has locked it for a move that has ended.
+  public Optional<Refused> removeStaleMark(String author, ZoneId zone, GroupContext group)
+      throws InterruptedException {
+    return copier.removeStaleMark(author, zone, group);
+  }
+
+  /// Begins to move the overlays whose base zones have left a group without them.
+  public void reuniteOverlays(String author, GroupContext group) throws InterruptedException {
+    for (var overlay : group.store().overlays().all()) {
+      var base = ZoneId.of(overlay.origin());
+      int target = placed(base).getGroup();
+      boolean hasBase = target != 0 || context.rootGroup().state().has(base);
+      if (hasBase && target != group.number() && isLeftIn(group, overlay)) {
+        var _ = begin(author, overlay, target); // After a failure, the next call tries again.
+      }
+    }
+  }
+
+  /// Whether a zone is an overlay of this group that is neither being created nor moved.
+  private boolean isLeftIn(GroupContext group, ZoneId overlay) {
+    return group.state().isOverlay(overlay)
+        && placed(overlay).equals(PlacedZone.newBuilder().setGroup(group.number()).build());
+  }
+
+  /// Has a group's leftover copy of a zone removed, by recording that the zone has just moved out
+  /// of that group.
+  void removeCopy(String author, ZoneId zone, int group) throws InterruptedException {
+    var now = placed(zone);
+    if (now.getGroup() != group && now.getMove().isEmpty()) {
+      var move = now.toBuilder().setMovesFrom(group).setMove(EditRequest.newId(context.random()));
+      var _ = change(author, zone, now, move.build());
+    }
+  }
+
+  /// Returns the placement of a zone according to this node's copy of the settings.
+  private PlacedZone placed(ZoneId zone) {
+    return context.cluster().placedZone(zone);
+  }
+
+  private PlacedZone begun(String author, GroupContext source, ZoneId zone, int target) {
+    var move =
+        PlacedZone.newBuilder()
+            .setGroup(source.number())
+            .setMovesTo(target)
+            .setMove(EditRequest.newId(context.random()));
+    if (context.cluster().featureLevel() >= FeatureLevel.DRIVEN_MOVES) {
+      move.getDetailsBuilder().setAuthor(author).setImageBytes(source.state().imageBytes(zone));
+    }
+    return move.build();
+  }
+
+  /// Returns the reason why the move cannot begin, or empty if it can.
+  private Optional<Refused> rejection(ZoneId zone, GroupContext source, int target) {
+    var cluster = context.cluster();
     var base = ZoneId.of(zone.origin());
-    if (from.state().isOverlay(zone) && placed(base).getGroup() != target) {
+    if (source.store().current().get(zone) == null) {
+      return refused(
+          Refused.Kind.NO_SUCH_ZONE,
+          zone,
+          "zone " + zone + " does not exist; see swarmctl zone list");
+    }
+    if (source.state().isOverlay(zone) && placed(base).getGroup() != target) {
       return Optional.of(
           Refusals.of(
               Refused.Kind.INVALID,
@@ -124,130 +263,68 @@ public final class ZoneMove {
               "an overlay stays in the placement group of its base zone",
               "move both with: swarmctl zone move " + ShellCommand.word(base)));
     }
-    var refused = move(author, zone, target);
-    for (var overlay : from.store().overlays().of(zone)) {
-      if (refused.isEmpty() && from.state().isOverlay(overlay)) {
-        refused = move(author, overlay, target);
-      }
-    }
-    return refused;
-  }
-
-  /// Moves the overlays that an interrupted move of their base zones has left in a group.
-  public void reuniteOverlays(String author, GroupContext group) throws InterruptedException {
-    for (var overlay : group.store().overlays().all()) {
-      var base = ZoneId.of(overlay.origin());
-      int target = placed(base).getGroup();
-      boolean hasBase = target != 0 || context.rootGroup().state().has(base);
-      if (hasBase
-          && target != group.number()
-          && group.state().isOverlay(overlay)
-          && placed(overlay).getGroup() == group.number()) {
-        var _ = move(author, overlay, target); // After a failure, the next call tries again.
-      }
-    }
-  }
-
-  /// Resumes a move that appears to have been abandoned.
-  public Optional<Refused> resume(String author, ZoneId zone) throws InterruptedException {
-    var now = placed(zone);
-    return move(author, zone, now.hasMovesTo() ? now.getMovesTo() : now.getGroup());
-  }
-
-  /// Removes a placement group's leftover copy of a zone that belongs to another group.
-  void removeCopy(String author, ZoneId zone, int group) throws InterruptedException {
-    var now = placed(zone);
-    if (now.getGroup() == group || !now.getMove().isEmpty()) {
-      return; // a move has started in the meantime
-    }
-    // Record the zone as having just moved out of the group with the leftover copy, so that the
-    // last phase of a move removes that copy.
-    var move =
-        now.toBuilder().setMovesFrom(group).setMove(EditRequest.newId(context.random())).build();
-    if (change(author, zone, now, move).isEmpty()
-        && placed(zone).equals(move)
-        && copier.claim(author, zone, move).isEmpty()) {
-      var _ = resume(author, zone);
-    }
-  }
-
-  /// Returns the placement of a zone according to this node's copy of the settings.
-  private PlacedZone placed(ZoneId zone) {
-    return context.rootGroup().state().settings().placedZone(zone);
-  }
-
-  private Optional<Refused> begin(String author, ZoneId zone, PlacedZone now, int target)
-      throws InterruptedException {
-    var rejection = rejection(zone, now, target);
-    return rejection.isPresent()
-        ? rejection
-        : change(
-            author,
-            zone,
-            now,
-            now.toBuilder()
-                .setMovesTo(target)
-                .setMove(EditRequest.newId(context.random()))
-                .build());
-  }
-
-  private static PlacedZone arrived(PlacedZone now) {
-    return now.toBuilder()
-        .setGroup(now.getMovesTo())
-        .setMovesFrom(now.getGroup())
-        .clearMovesTo()
-        .build();
-  }
-
-  private static PlacedZone aborted(PlacedZone now) {
-    return now.toBuilder().setMovesFrom(now.getMovesTo()).clearMovesTo().build();
-  }
-
-  /// Returns the reason why the move cannot start, or empty if it can.
-  private Optional<Refused> rejection(ZoneId zone, PlacedZone now, int target) {
-    var cluster = context.rootGroup().state().settings();
-    Refused.Kind kind;
-    String reason;
-    var here = context.groups().apply(now.getGroup());
-    if (now.hasMovesTo() || here.isEmpty() || !now.getMaker().isEmpty()) {
-      kind = Refused.Kind.MOVING;
-      reason = "the zone is currently being created or moved: retry later";
-    } else if (here.get().store().current().get(zone) == null) {
-      kind = Refused.Kind.NO_SUCH_ZONE;
-      reason = "zone " + zone + " does not exist; see swarmctl zone list";
-    } else if (!cluster.group(target).getFounded()) {
-      kind = Refused.Kind.OTHER_GROUP;
-      reason =
+    if (!cluster.group(target).getFounded()) {
+      return refused(
+          Refused.Kind.OTHER_GROUP,
+          zone,
           "placement group "
               + Integer.toUnsignedString(target)
-              + " does not exist; see swarmctl group list";
-    } else if (cluster.zoneFileNode(zone.toString()).isPresent()) {
-      kind = Refused.Kind.FOLLOWS_FILE;
-      reason =
+              + " does not exist; see swarmctl group list");
+    }
+    if (cluster.zoneFileNode(zone.toString()).isPresent() || source.state().isFromFile(zone)) {
+      return refused(
+          Refused.Kind.FOLLOWS_FILE,
+          zone,
           "the zone follows a zone file, which is possible only in group 0;"
               + " to move the zone, first run: swarmctl zone release "
-              + ShellCommand.word(zone);
-    } else {
-      return Optional.empty();
+              + ShellCommand.word(zone));
     }
-    return Optional.of(Refusals.of(kind, zone, reason, ""));
+    return Optional.empty();
   }
 
-  /// Records the next phase of a move. If the placement no longer equals `seen`, another caller has
-  /// advanced the move, and nothing is changed.
   private Optional<Refused> change(String author, ZoneId zone, PlacedZone seen, PlacedZone next)
+      throws InterruptedException {
+    return change(author, zone, seen, cluster -> change(cluster, zone, next));
+  }
+
+  /// Records the next phase of a move. If the placement no longer equals `seen`, another node has
+  /// advanced the move, and nothing is changed.
+  private Optional<Refused> change(
+      String author,
+      ZoneId zone,
+      PlacedZone seen,
+      Function<Settings, SettingsChange.Builder> decide)
       throws InterruptedException {
     var outcome =
         settings.tryChange(
             author,
             now ->
                 now.placedZone(zone).equals(seen)
-                    ? Optional.of(
-                        withPrimarySource(change(zone, seen, next), now, zone, next.getGroup()))
+                    ? Optional.of(decide.apply(now))
                     : Optional.empty());
     return outcome instanceof SettingsWriter.Outcome.Failed(var kind, var reason)
-        ? Optional.of(Refusals.of(kind, zone, reason, ""))
+        ? refused(kind, zone, reason)
         : Optional.empty();
+  }
+
+  /// Builds the settings change to a zone's next placement. A zone in group 0 has a placement
+  /// setting only while it is being moved.
+  private static SettingsChange.Builder change(Settings now, ZoneId zone, PlacedZone next) {
+    var key = Settings.key(Kind.PLACED_ZONE, zone.toString());
+    var change = SettingsChange.newBuilder();
+    var seen = now.get(Kind.PLACED_ZONE, zone);
+    if (seen.isPresent()) {
+      change.addExpected(seen.get());
+    } else {
+      // If the zone has started to follow a file in the meantime, it must stay in group 0.
+      change.addAbsent(key).addAbsent(Settings.key(Kind.FOLLOWED_ZONE, zone.toString()));
+    }
+    if (next.getGroup() == 0 && next.getMove().isEmpty()) {
+      change.addRemove(key);
+    } else {
+      change.addSet(ZoneNameRegistry.setting(zone, next));
+    }
+    return withPrimarySource(change, now, zone, next.getGroup());
   }
 
   /// If its placement group is lost, a secondary zone is transferred again into the group that its
@@ -263,30 +340,5 @@ public final class ZoneMove {
                     setting.toBuilder()
                         .setPrimarySource(setting.getPrimarySource().toBuilder().setGroup(group))));
     return change;
-  }
-
-  /// Builds the settings change from one placement to the next. A zone in group 0 has a placement
-  /// setting only while it is being moved.
-  private static SettingsChange.Builder change(ZoneId zone, PlacedZone seen, PlacedZone next) {
-    var key = Settings.key(Kind.PLACED_ZONE, zone.toString());
-    var change = SettingsChange.newBuilder();
-    if (seen.equals(PlacedZone.getDefaultInstance())) {
-      // If the zone has started to follow a file in the meantime, it must stay in group 0.
-      change.addAbsent(key).addAbsent(Settings.key(Kind.FOLLOWED_ZONE, zone.toString()));
-    } else {
-      change.addExpected(ZoneNameRegistry.setting(zone, seen));
-    }
-    return next.getGroup() == 0 && next.getMove().isEmpty()
-        ? change.addRemove(key)
-        : change.addSet(ZoneNameRegistry.setting(zone, next));
-  }
-
-  /// Completes a move by removing the copy that is no longer needed.
-  private Optional<Refused> removeCopy(String author, ZoneId zone, PlacedZone now)
-      throws InterruptedException {
-    var rejection = copier.removeOldCopy(author, zone, now);
-    return rejection.isPresent()
-        ? rejection
-        : change(author, zone, now, now.toBuilder().clearMovesFrom().clearMove().build());
   }
 }

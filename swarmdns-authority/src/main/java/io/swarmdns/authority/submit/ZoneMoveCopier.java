@@ -3,8 +3,10 @@ package io.swarmdns.authority.submit;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
+import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.AutomaticChanges;
 import io.swarmdns.proto.HistoryRecord;
+import io.swarmdns.proto.MovedOutcomes;
 import io.swarmdns.proto.PlacedZone;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.Setting;
@@ -24,7 +26,7 @@ import java.util.function.BooleanSupplier;
 /// Performs the steps of a [ZoneMove] in the source and target placement groups. Each of the two
 /// groups gets a mark in its own settings. The mark names the move, and makes the group reject all
 /// other edits of the zone. Group 0 needs no mark, because its settings are the cluster-wide
-/// settings, which already record the move. The methods block.
+/// settings, which already record the move. The methods block, and return the reason for a failure.
 record ZoneMoveCopier(ZoneMove.MoveContext context) {
   /// How long to wait for lagging nodes.
   private static final long LAG_MAX_MILLIS = 10_000;
@@ -38,49 +40,116 @@ record ZoneMoveCopier(ZoneMove.MoveContext context) {
   /// in flight can be answered.
   private static final Duration GRACE_PERIOD = Duration.ofSeconds(1);
 
+  /// The size at which the outcomes of requests continue in another log entry.
+  private static final int OUTCOME_BYTES_MAX = 64 << 10;
+
   private static Setting mark(ZoneId zone, PlacedZone move) {
     return ZoneNameRegistry.setting(zone, PlacedZone.newBuilder().setMove(move.getMove()).build());
   }
 
-  private Optional<Refused> mark(String author, ZoneId zone, PlacedZone move, int group)
+  /// Marks the zone in a group, and then confirms that the move is still in its phase. A mark never
+  /// replaces that of another move, so a late step cannot unlock the zone during a later move.
+  private Optional<Refused> claim(String author, ZoneId zone, PlacedZone move, int group)
       throws InterruptedException {
-    return change(author, zone, group, SettingsChange.newBuilder().addSet(mark(zone, move)));
+    var mark = mark(zone, move);
+    var first = SettingsChange.newBuilder().addAbsent(mark.getKey()).addSet(mark);
+    var rejection = changeMark(author, zone, group, first);
+    if (rejection.isPresent() && rejection.get().getKind() == Refused.Kind.PRECONDITION) {
+      rejection = changeMark(author, zone, group, SettingsChange.newBuilder().addExpected(mark));
+    }
+    if (rejection.isPresent()) {
+      return rejection;
+    }
+    return context.rootGroup().tryCatchUp() && context.cluster().placedZone(zone).equals(move)
+        ? Optional.empty()
+        : refused(Refused.Kind.NO_LEADER, zone, "cannot confirm that the move is in progress");
   }
 
-  /// Marks a leftover copy as belonging to the move that will remove it. Returns the reason for a
-  /// failure, or empty on success.
-  Optional<Refused> claim(String author, ZoneId zone, PlacedZone move) throws InterruptedException {
-    return mark(author, zone, move, move.getMovesFrom());
+  private Optional<Refused> unmark(String author, ZoneId zone, PlacedZone move, int group)
+      throws InterruptedException {
+    var mark = mark(zone, move);
+    var removal = SettingsChange.newBuilder().addExpected(mark).addRemove(mark.getKey());
+    return changeMark(author, zone, group, removal)
+        .filter(reason -> reason.getKind() != Refused.Kind.PRECONDITION); // already removed
   }
 
-  /// Copies the zone to the target group. Returns the reason for a failure, or empty on success.
-  Optional<Refused> copy(String author, ZoneId zone, PlacedZone move) throws InterruptedException {
+  Optional<Refused> removeStaleMark(String author, ZoneId zone, GroupContext group)
+      throws InterruptedException {
+    var mark = group.state().settings().placedZone(zone);
+    if (mark.getMove().isEmpty() || isInProgress(zone, mark)) {
+      return Optional.empty();
+    }
+    // A move begins before its marks are set, but this node may not have learned of it yet.
+    if (!context.rootGroup().tryCatchUp()) {
+      return refused(Refused.Kind.NO_LEADER, zone, "cannot confirm that the move has ended");
+    }
+    return isInProgress(zone, mark) ? Optional.empty() : unmark(author, zone, mark, group.number());
+  }
+
+  private boolean isInProgress(ZoneId zone, PlacedZone mark) {
+    return context.cluster().placedZone(zone).getMove().equals(mark.getMove());
+  }
+
+  /// Checks that a group has a leader.
+  Optional<Refused> probe(ZoneId zone, int group) throws InterruptedException {
+    return refusal(zone, Submissions.await(context.leaders().apply(group).readIndex()));
+  }
+
+  /// Makes the zone's group reject edits, and waits until this node's copy of the zone is final.
+  Optional<Refused> lock(String author, ZoneId zone, PlacedZone move, GroupContext source)
+      throws InterruptedException {
+    var rejection = claim(author, zone, move, source.number());
+    return rejection.isPresent() || await(() -> isMarked(source, zone, move))
+        ? rejection
+        : refused(
+            Refused.Kind.NO_LEADER,
+            zone,
+            "this node has not caught up with the zone's placement group: retry later");
+  }
+
+  /// Copies the locked zone and the outcomes of its requests to the target group.
+  Optional<Refused> copy(String author, ZoneId zone, PlacedZone move, GroupContext source)
+      throws InterruptedException {
+    var rejection = claim(author, zone, move, move.getMovesTo());
+    if (rejection.isEmpty()) {
+      rejection = copyContent(author, zone, move, source);
+    }
+    if (rejection.isEmpty() && context.cluster().featureLevel() >= FeatureLevel.DRIVEN_MOVES) {
+      rejection = copyOutcomes(author, zone, move.getMovesTo(), source.state().outcomesOf(zone));
+    }
+    return rejection;
+  }
+
+  private Optional<Refused> copyOutcomes(String author, ZoneId zone, int target, MovedOutcomes all)
+      throws InterruptedException {
+    var outcomes = all.getOutcomesList().iterator();
+    Optional<Refused> rejection;
+    do {
+      var part = MovedOutcomes.newBuilder().setForgottenUntilMillis(all.getForgottenUntilMillis());
+      for (int bytes = 0; bytes < OUTCOME_BYTES_MAX && outcomes.hasNext(); ) {
+        var outcome = outcomes.next();
+        part.addOutcomes(outcome);
+        bytes += outcome.getSerializedSize();
+      }
+      rejection = change(author, zone, target, SettingsChange.newBuilder().addMovedOutcomes(part));
+    } while (rejection.isEmpty() && outcomes.hasNext());
+    return rejection;
+  }
+
+  private Optional<Refused> copyContent(
+      String author, ZoneId zone, PlacedZone move, GroupContext source)
+      throws InterruptedException {
     int from = move.getGroup();
     int to = move.getMovesTo();
-    var here = context.groups().apply(from);
-    for (int group : new int[] {from, to}) {
-      var rejection = mark(author, zone, move, group);
-      if (rejection.isPresent()) {
-        return rejection;
-      }
-    }
-    // Once this node has applied the move's mark, the zone accepts no further edits, so this node's
-    // copy of the zone is final.
-    if (here.isEmpty() || !await(() -> isMarked(here.get(), zone, move))) {
-      return refused(
-          Refused.Kind.NO_LEADER,
-          zone,
-          "this node has not caught up with the zone's placement group: retry later");
-    }
-    var lease = here.get().store().lease(zone);
+    var lease = source.store().lease(zone);
     if (lease.isEmpty()) {
       return refused(Refused.Kind.NO_SUCH_ZONE, zone, "zone " + zone + " does not exist");
     }
     try (var held = lease.get();
-        var stream = SpooledZone.of(held.get(), here.get().state())) {
+        var stream = SpooledZone.of(held.get(), source.state())) {
       var creation = ZoneEdit.newBuilder().setCreate(ZoneText.getDefaultInstance());
       var edit = edit(author, zone, move, creation, "moved here from placement group " + from);
-      edit.addAllHistory(recentHistory(here.get().state().history(zone).orElse(List.of())));
+      edit.addAllHistory(recentHistory(source.state().history(zone).orElse(List.of())));
       var refused = refusal(zone, stream.submit(edit, context.leaders().apply(to)));
       if (refused.isPresent() && refused.get().getKind() != Refused.Kind.ZONE_EXISTS) {
         return refused;
@@ -124,14 +193,10 @@ record ZoneMoveCopier(ZoneMove.MoveContext context) {
     return known != null && known.getMove().equals(move.getMove());
   }
 
-  /// Allows edits of the zone in its current group, and removes the other group's copy once every
-  /// live node knows the zone's location. Returns the reason if this cannot be completed yet.
-  Optional<Refused> removeOldCopy(String author, ZoneId zone, PlacedZone move)
+  /// Allows edits of the zone in its current group, and waits until no node uses the other copy.
+  Optional<Refused> unlock(String author, ZoneId zone, PlacedZone move)
       throws InterruptedException {
-    int from = move.getMovesFrom();
-    var free = SettingsChange.newBuilder();
-    free.addExpected(mark(zone, move)).addRemove(mark(zone, move).getKey());
-    var rejection = ignoreIfDone(change(author, zone, move.getGroup(), free));
+    var rejection = unmark(author, zone, move, move.getGroup());
     if (rejection.isPresent()) {
       return rejection;
     }
@@ -142,18 +207,29 @@ record ZoneMoveCopier(ZoneMove.MoveContext context) {
           "not all live nodes have learned the zone's new placement group yet");
     }
     context.sleeper().sleep(GRACE_PERIOD);
-    var removal = ZoneEdit.newBuilder().setRemove(true);
-    var edit = edit(author, zone, move, removal, "moved to placement group " + move.getGroup());
-    var outcome = Submissions.await(context.leaders().apply(from).submit(edit.build()));
-    rejection = ignoreIfDone(refusal(zone, outcome));
-    return rejection.isPresent() ? rejection : ignoreIfDone(change(author, zone, from, free));
+    return Optional.empty();
   }
 
-  /// Ignores a rejection if it shows that this step of the zone move was already performed, because
-  /// the move has ended or the move's mark has been removed.
-  private static Optional<Refused> ignoreIfDone(Optional<Refused> refused) {
-    return refused.filter(reason ->
-        reason.getKind() != Refused.Kind.STALE && reason.getKind() != Refused.Kind.PRECONDITION);
+  Optional<Refused> removeOldCopy(String author, ZoneId zone, PlacedZone move)
+      throws InterruptedException {
+    var rejection = submitRemoval(author, zone, move);
+    if (rejection.isPresent() && rejection.get().getKind() == Refused.Kind.STALE) {
+      // The group has no mark, for example because its copy is left over from an earlier move.
+      rejection = claim(author, zone, move, move.getMovesFrom());
+      if (rejection.isEmpty()) {
+        rejection = submitRemoval(author, zone, move);
+      }
+    }
+    return rejection.isPresent() ? rejection : unmark(author, zone, move, move.getMovesFrom());
+  }
+
+  private Optional<Refused> submitRemoval(String author, ZoneId zone, PlacedZone move)
+      throws InterruptedException {
+    var removal = ZoneEdit.newBuilder().setRemove(true);
+    var edit = edit(author, zone, move, removal, "moved to placement group " + move.getGroup());
+    var leader = context.leaders().apply(move.getMovesFrom());
+    return refusal(zone, Submissions.await(leader.submit(edit.build())))
+        .filter(reason -> reason.getKind() != Refused.Kind.NO_SUCH_ZONE);
   }
 
   /// Waits until all live nodes have applied this node's version of the cluster-wide settings.
@@ -174,14 +250,16 @@ record ZoneMoveCopier(ZoneMove.MoveContext context) {
     return true;
   }
 
-  /// Changes a placement group's own settings. Does nothing for group 0, where the cluster-wide
-  /// settings are sufficient.
+  /// Does nothing for group 0, where the cluster-wide settings are sufficient.
+  private Optional<Refused> changeMark(
+      String author, ZoneId zone, int group, SettingsChange.Builder change)
+      throws InterruptedException {
+    return group == 0 ? Optional.empty() : change(author, zone, group, change);
+  }
+
   private Optional<Refused> change(
       String author, ZoneId zone, int group, SettingsChange.Builder change)
       throws InterruptedException {
-    if (group == 0) {
-      return Optional.empty();
-    }
     change.setAuthor(author).setRequestId(EditRequest.newId(context.random()));
     return refusal(zone, Submissions.await(context.leaders().apply(group).change(change.build())));
   }
@@ -205,7 +283,7 @@ record ZoneMoveCopier(ZoneMove.MoveContext context) {
     };
   }
 
-  private static Optional<Refused> refused(Refused.Kind kind, ZoneId zone, String reason) {
+  static Optional<Refused> refused(Refused.Kind kind, ZoneId zone, String reason) {
     return Optional.of(Refusals.of(kind, zone, reason, ""));
   }
 }

@@ -5,6 +5,7 @@ import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.settings.DeletedZoneKeys;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.DeletedZoneSerials;
+import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.PlacedZone;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.Setting;
@@ -184,7 +185,13 @@ public record ZoneNameRegistry(
 
   private EditOutcome withReservation(NameChange change, Work work) throws InterruptedException {
     var before = new HashMap<ZoneId, PlacedZone>();
-    change.removed().forEach(zone -> before.put(zone, placed(zone)));
+    for (var zone : change.removed()) {
+      before.put(zone, placed(zone));
+      if (isMoving(zone) && group.earlierOutcome(change.request()).isEmpty()) {
+        // The leader may know that the move has ended, but this node could not release the name.
+        return new EditOutcome.Rejected(ZoneMessages.moving(zone));
+      }
+    }
     var refused = reserve(change);
     if (refused.isPresent()) {
       return new EditOutcome.Rejected(refused.get());
@@ -200,6 +207,14 @@ public record ZoneNameRegistry(
               .awaitApplied(index);
           release(
               change.author(), removedZones(zones), (zone, now) -> now.equals(before.get(zone)));
+        }
+        if (repeated && !change.created().isEmpty()) {
+          // A zone that the first attempt created may have been deleted since.
+          group.catchUp();
+          release(
+              change.author(),
+              change.created(),
+              (zone, now) -> change.owns(now) && !group.state().has(zone));
         }
         return publish(change).<EditOutcome>map(EditOutcome.Unknown::new).orElse(outcome);
       }
@@ -218,6 +233,10 @@ public record ZoneNameRegistry(
 
   private PlacedZone placed(ZoneId zone) {
     return rootGroup.state().settings().placedZone(zone);
+  }
+
+  boolean isMoving(ZoneId zone) {
+    return rootGroup.state().settings().isMoving(zone);
   }
 
   private static Collection<ZoneId> removedZones(Collection<ZoneSerial> zones) {
@@ -340,7 +359,8 @@ public record ZoneNameRegistry(
     return next.getSetCount() == 0 ? Optional.empty() : Optional.of(next);
   }
 
-  /// Releases reserved names. If this fails, [OrphanCleaner] releases the names later.
+  /// Releases reserved names. If this fails, [OrphanCleaner] releases the names later. If a move
+  /// has begun since a zone's deletion, the [ZoneMove] releases the name.
   private void release(
       String author, Collection<ZoneId> zones, BiPredicate<ZoneId, PlacedZone> ours)
       throws InterruptedException {
@@ -350,14 +370,12 @@ public record ZoneNameRegistry(
   }
 
   /// Builds the settings change that releases zone names, and stores the last serials of deleted
-  /// zones. The name of a zone with an unfinished move stays reserved, because the move must still
-  /// remove the zone's copy in the other placement group.
+  /// zones.
   Optional<SettingsChange.Builder> releaseChange(
       Settings now, Collection<ZoneId> zones, BiPredicate<ZoneId, PlacedZone> ours) {
     var next = SettingsChange.newBuilder();
     for (var id : zones) {
       now.get(Kind.PLACED_ZONE, id)
-          .filter(setting -> setting.getPlacedZone().getMove().isEmpty())
           .filter(setting -> ours.test(id, setting.getPlacedZone()))
           .ifPresent(setting -> {
             next.addExpected(setting).addRemove(setting.getKey());

@@ -3,6 +3,7 @@ package io.swarmdns.authority.submit;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.ZoneCreationChecks;
 import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.PrivateZone;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.Setting;
@@ -53,15 +54,32 @@ public record ZonePrivacy(GroupContext group, SettingsWriter settings) {
     return zone != null && zone.current().isPrivate();
   }
 
-  /// Makes a zone private. A secondary zone that awaits its first transfer gets its mark then.
+  /// Makes a zone private. A secondary zone that awaits its first transfer gets its mark then, and
+  /// a moving zone gets its mark when it has arrived.
   public EditOutcome makePrivate(String author, ZoneId zone) throws InterruptedException {
     var failure = addSetting(author, zone);
-    return failure.isPresent()
-        ? new EditOutcome.Rejected(failure.get())
-        : submit(request(author, "made private", zone).setPrivate(true), zone);
+    if (failure.isPresent()) {
+      return new EditOutcome.Rejected(failure.get());
+    }
+    var outcome = submit(request(author, "made private", zone).setPrivate(true), zone);
+    return outcome instanceof EditOutcome.Rejected(var refused)
+            && refused.getKind() == Refused.Kind.MOVING
+        ? unchanged()
+        : outcome;
+  }
+
+  /// Adds the mark to a zone that was made private during its move. After a failure,
+  /// [OrphanCleaner] adds the mark.
+  void completeAfterMove(String author, ZoneId zone) throws InterruptedException {
+    if (cluster().isPrivate(zone) && !hasMark(zone)) {
+      var _ = makePrivate(author, zone);
+    }
   }
 
   public EditOutcome makePublic(String author, ZoneId zone) throws InterruptedException {
+    if (cluster().isMoving(zone)) { // The move would take the zone for an incomplete private one.
+      return new EditOutcome.Rejected(ZoneMessages.moving(zone));
+    }
     var outcome = submit(request(author, "made public", zone).setPrivate(false), zone);
     var failure =
         outcome instanceof EditOutcome.Committed
@@ -77,9 +95,15 @@ public record ZonePrivacy(GroupContext group, SettingsWriter settings) {
 
   private EditOutcome submit(SubmitRequest.Builder request, ZoneId zone)
       throws InterruptedException {
-    return group.state().has(zone)
-        ? Submissions.await(group.leader().submit(request.build()))
-        : new EditOutcome.Committed(group.state().position().index(), List.of(), false);
+    if (group.state().has(zone)) {
+      return Submissions.await(group.leader().submit(request.build()));
+    }
+    boolean hasLeft = cluster().placedZone(zone).getGroup() != group.number();
+    return hasLeft ? new EditOutcome.Rejected(ZoneMessages.moving(zone)) : unchanged();
+  }
+
+  private EditOutcome unchanged() {
+    return new EditOutcome.Committed(group.state().position().index(), List.of(), false);
   }
 
   /// Runs an edit that creates zones. Declares the private zones first, and afterwards removes the

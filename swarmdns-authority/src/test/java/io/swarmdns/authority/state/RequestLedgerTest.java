@@ -16,7 +16,10 @@ class RequestLedgerTest {
   private void put(int request, long timeMillis) {
     ledger.put(
         id(request),
-        new RequestLedger.Outcome(timeMillis, new ApplyResult.Done(request, List.of())));
+        RequestLedger.Outcome.of(
+            timeMillis,
+            new ApplyResult.Done(request, List.of()),
+            List.of("zone" + request % 100 + ".")));
   }
 
   private static ByteString id(int request) {
@@ -43,9 +46,33 @@ class RequestLedgerTest {
     assertEquals(1_000_001, restored().forgottenUntilMillis());
   }
 
+  @Test
+  void onlyTheOutcomesOfAZoneMoveWithIt() {
+    for (int i = 0; i < 300; i++) {
+      put(i, 1_000_000);
+    }
+    var target = new RequestLedger();
+    target.adopt(ledger.outcomesOf("zone7."), 5, 1_000_001);
+    assertEquals(List.of(id(7), id(107), id(207)), List.copyOf(target.all().keySet()));
+    assertEquals(5, target.find(id(107)).orElseThrow().index());
+    assertEquals(3, target.outcomesOf("zone7.").getOutcomesCount(), "a second move");
+  }
+
+  @Test
+  void theHorizonMovesWithAZoneAndSurvivesASnapshot() {
+    put(1, 1_000_000);
+    put(2, 2_000_000);
+    var target = new RequestLedger();
+    target.adopt(ledger.outcomesOf("zone1."), 5, 2_000_001);
+    assertEquals(1_000_000, target.forgottenUntilMillis());
+    var restored = new RequestLedger();
+    restored.replaceBy(target.all(), target.forgottenUntilMillis());
+    assertEquals(1_000_000, restored.forgottenUntilMillis());
+  }
+
   private RequestLedger restored() {
     var restored = new RequestLedger();
-    restored.replaceBy(new LinkedHashMap<>(ledger.all()));
+    restored.replaceBy(new LinkedHashMap<>(ledger.all()), 0);
     return restored;
   }
 

@@ -19,59 +19,44 @@ class OrphansTest {
   private static final ByteString MOVE = ByteString.copyFromUtf8("move");
   private static final PlacedZone HERE = PlacedZone.newBuilder().setGroup(2).build();
   private static final PlacedZone ELSEWHERE = PlacedZone.newBuilder().setGroup(3).build();
-  private static final PlacedZone MARK = PlacedZone.newBuilder().setMove(MOVE).build();
 
-  private static Set<Orphan> orphans(
-      Map<ZoneId, PlacedZone> placed, List<ZoneId> zones, Map<ZoneId, PlacedZone> marks) {
-    return Orphans.find(2, placed, zones, marks);
+  private static Set<Orphan> orphans(Map<ZoneId, PlacedZone> placed, List<ZoneId> zones) {
+    return Orphans.find(2, placed, zones);
   }
 
   @Test
   void registeredZonesAreNotOrphans() {
-    assertEquals(Set.of(), orphans(Map.of(A, HERE, B, ELSEWHERE), List.of(A), Map.of()));
+    assertEquals(Set.of(), orphans(Map.of(A, HERE, B, ELSEWHERE), List.of(A)));
   }
 
   @Test
   void unusedNamesAndUnregisteredZonesAreOrphans() {
     assertEquals(
         Set.of(new Orphans.UnusedName(A, HERE), new Orphans.UnregisteredZone(B)),
-        orphans(Map.of(A, HERE), List.of(B), Map.of()));
+        orphans(Map.of(A, HERE), List.of(B)));
   }
 
   @Test
   void anUnpublishedZoneIsAnOrphan() {
     var untold = HERE.toBuilder().setMaker(MOVE).build();
     assertEquals(
-        Set.of(new Orphans.UnpublishedZone(A, untold)),
-        orphans(Map.of(A, untold), List.of(A), Map.of()));
+        Set.of(new Orphans.UnpublishedZone(A, untold)), orphans(Map.of(A, untold), List.of(A)));
   }
 
-  /// The copy of a zone that is moving in from another group is not an orphan: the owning group
-  /// resumes the move.
   @Test
-  void theOwningGroupResumesAMove() {
+  void aMovingZoneIsNoOrphan() {
     var leaves = HERE.toBuilder().setMovesTo(3).setMove(MOVE).build();
-    assertEquals(
-        Set.of(new Orphans.StalledMove(A, leaves)),
-        orphans(Map.of(A, leaves), List.of(A), Map.of(A, MARK)));
+    assertEquals(Set.of(), orphans(Map.of(A, leaves), List.of()));
     var comes = ELSEWHERE.toBuilder().setMovesTo(2).setMove(MOVE).build();
-    assertEquals(Set.of(), orphans(Map.of(A, comes), List.of(A), Map.of(A, MARK)));
+    assertEquals(Set.of(), orphans(Map.of(A, comes), List.of(A)));
   }
 
   @Test
   void aCopyWithoutAMoveIsAnOrphan() {
     assertEquals(
-        Set.of(new Orphans.StaleCopy(A, ELSEWHERE)),
-        orphans(Map.of(A, ELSEWHERE), List.of(A), Map.of()));
+        Set.of(new Orphans.StaleCopy(A, ELSEWHERE)), orphans(Map.of(A, ELSEWHERE), List.of(A)));
     var coming = ELSEWHERE.toBuilder().setMaker(MOVE).build();
-    assertEquals(Set.of(), orphans(Map.of(A, coming), List.of(A), Map.of()));
-  }
-
-  @Test
-  void theMarkOfAFinishedMoveIsAnOrphan() {
-    assertEquals(
-        Set.of(new Orphans.StaleMoveMark(A, MARK)),
-        orphans(Map.of(A, HERE), List.of(A), Map.of(A, MARK)));
+    assertEquals(Set.of(), orphans(Map.of(A, coming), List.of(A)));
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.swarmdns.authority.update.UpdateMessage;
 import io.swarmdns.authority.update.UpdateRefused;
 import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.proto.Changeset;
+import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.TextProblem;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -180,9 +182,7 @@ public record UpdateHandler(
     try {
       requestId =
           UpdateRequestId.of(
-              updateRequest.asReceived,
-              () -> group.state().lastChange(update.zone()),
-              group::catchUp);
+              updateRequest.asReceived, () -> lastChange(group, update.zone()), group::catchUp);
     } catch (StatusRuntimeException e) {
       return new Result(Rcode.SERVFAIL, ExceptionText.of(e));
     }
@@ -232,6 +232,15 @@ public record UpdateHandler(
           new Result(Rcode.SERVFAIL, "the zone's placement group currently has no leader");
       case EditOutcome.Unknown(var reason) -> new Result(Rcode.SERVFAIL, reason);
     };
+  }
+
+  /// A move of the zone does not count as a change, so a retransmission is recognized after it.
+  private static Optional<HistoryRecord> lastChange(GroupContext group, ZoneId zone) {
+    Predicate<HistoryRecord> isEdit = step -> step.getSource() != HistoryRecord.Source.MOVE;
+    var newest = group.state().lastChange(zone);
+    return newest.isEmpty() || isEdit.test(newest.get())
+        ? newest
+        : group.state().history(zone).orElse(List.of()).stream().filter(isEdit).findFirst();
   }
 
   private static boolean needsRepetition(Refused refused, Optional<UpdateFence> fence) {

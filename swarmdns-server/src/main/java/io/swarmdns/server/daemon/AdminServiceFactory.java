@@ -114,6 +114,7 @@ final class AdminServiceFactory {
             vaults::reachable,
             vaults,
             context.leaders(),
+            jobs.events(),
             transfers.refresh()::comparer,
             transfers.refresh()::refusedNotifies,
             others.dnskeyCheck());

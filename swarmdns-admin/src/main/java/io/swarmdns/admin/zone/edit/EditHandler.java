@@ -109,6 +109,8 @@ public record EditHandler(
     return context
         .locator()
         .rejection(changeset, group.number())
+        // A move may have separated the zones since the first attempt.
+        .filter(_ -> group.earlierOutcome(changeset.getRequestId()).isEmpty())
         .or(() ->
             HistoryAccess.ofCaller(context.clusterSettings()).rejection(group.state(), changeset));
   }
