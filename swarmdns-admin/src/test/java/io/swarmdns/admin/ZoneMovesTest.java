@@ -282,11 +282,13 @@ class ZoneMovesTest {
 
   @Test
   void aFailedMoveIsCancelledAndIsAProblemUntilItHasEnded() throws Exception {
-    assertCommitted(edit(n1, createZone("example.", 1)));
+    assertCommitted(edit(n1, createZone("example.", 0)));
     var call = moveWhileTheTargetFails();
     Poll.until("the move is cancelled", () -> placed(n1, "example.").hasMovesFrom());
     Poll.until(() -> edit(n1, setAddress("example.", "192.0.2.9")).hasCommitted());
     assertRefused(Refused.Kind.MOVING, edit(n1, remove("example.")));
+    var follow = FollowRequest.newBuilder().setOrigin("example").build();
+    assertFails(Status.Code.ABORTED, "is being moved", () -> n1.admin().followZone(follow));
 
     n1.clockAheadMillis.addAndGet(ZoneMoveJob.PHASE_TIMEOUT.toMillis());
     var failure = assertThrows(ExecutionException.class, call::get);
@@ -297,7 +299,7 @@ class ZoneMovesTest {
 
     groups.get(2).log.leader(true);
     Poll.until("the move has ended", () -> placed(n1, "example.").getMove().isEmpty());
-    assertOnlyIn(1, EXAMPLE);
+    assertOnlyIn(0, EXAMPLE);
     Poll.until(() -> !RaisedProblems.isRaised("zone-move", n1.service.problems()));
   }
 
@@ -332,10 +334,14 @@ class ZoneMovesTest {
   void theOutcomesOfManyRequestsMoveInSeveralEntries() {
     assertCommitted(edit(n1, createZone("example.", 1)));
     var requests = new ArrayList<Changeset.Builder>();
+    var outcomes = new ArrayList<CompletableFuture<EditOutcome>>();
     for (int i = 0; i < 2_000; i++) {
       requests.add(changeset(setAddress("example.", "10.0." + i / 250 + "." + i % 250)));
-      assertCommitted(edit(n1, requests.getLast()));
+      var submission = SubmitRequest.newBuilder().setAuthor("test").setAllZonesAllowed(true);
+      outcomes.add(
+          groups.get(1).leader.submit(submission.setChangeset(requests.getLast()).build()));
     }
+    outcomes.forEach(outcome -> assertInstanceOf(EditOutcome.Committed.class, outcome.join()));
     move(n1, "example", 2);
     var indexes = new HashSet<Long>();
     for (var request : requests) {

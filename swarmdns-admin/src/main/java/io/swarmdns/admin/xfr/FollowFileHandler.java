@@ -11,6 +11,7 @@ import io.swarmdns.admin.timed.TimedChangeLookup;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.PrimaryServerText;
 import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZoneAdoption;
 import io.swarmdns.peer.channel.GrpcError;
@@ -117,6 +118,9 @@ public record FollowFileHandler(AdminContext context) {
       return Optional.empty();
     }
     checkFollowsFiles(node);
+    if (now.placedZones().containsKey(zone)) {
+      throw SettingsWriter.failure(ZoneMessages.moving(zone));
+    }
     var source = now.primarySource(zone);
     if (source.isPresent()) {
       throw Arguments.failedPrecondition(PrimaryServerText.readOnlyReason(zone, source.get()));
@@ -126,6 +130,7 @@ public record FollowFileHandler(AdminContext context) {
             .setFollowedZone(FollowedZone.newBuilder().setNode(node));
     return Optional.of(
         SettingsChanges.put(now, followed)
+            .addAbsent(Settings.key(Kind.PLACED_ZONE, zone.toString()))
             .addAbsent(Settings.key(Kind.PRIMARY_SOURCE, zone.toString())));
   }
 

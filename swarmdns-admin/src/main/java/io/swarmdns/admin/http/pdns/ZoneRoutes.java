@@ -8,6 +8,7 @@ import io.swarmdns.admin.http.ApiEditSubmitter;
 import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.Json;
 import io.swarmdns.admin.http.Route;
+import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.ExportRequest;
@@ -84,6 +85,7 @@ final class ZoneRoutes {
     var zone = GetZoneAction.info(call);
     var properties = new ZoneProperties(call, call.zone(), fields);
     var primaries = new ZonePrimaries(call, fields, new ZoneJson(call.settings(), zone));
+    requireNotMoving(call);
     properties.check(zone);
     primaries.check();
     var patches = new ZoneReplacement(call, fields).patches(primaries.kind());
@@ -112,8 +114,16 @@ final class ZoneRoutes {
     if (call.isDryRun()) {
       call.reply(planRemoval(call, zone));
     } else {
+      requireNotMoving(call);
       remove(call, zone);
       call.replyEmpty();
+    }
+  }
+
+  /// A move would refuse a later step of the request, after the first steps have taken effect.
+  private static void requireNotMoving(ApiCall call) {
+    if (call.settings().isMoving(call.zone())) {
+      throw ApiException.of(ZoneMessages.moving(call.zone()));
     }
   }
 
