@@ -373,18 +373,24 @@ class ZoneMovesTest {
     assertEquals(Map.of(), n1.state.settings().placedZones());
   }
 
-  /// A recovery from an outdated copy can remove the zone from the group in which it has arrived.
+  /// A recovery from an outdated copy can revert the zone's group, or the placement in group 0.
   @Test
   void theOnlyCopyOfAZoneIsNeverRemoved() throws Exception {
-    assertCommitted(edit(n1, createZone("example.", 0)));
-    n1.set(
-        Setting.newBuilder()
-            .setKey(Settings.key(Kind.PLACED_ZONE, "example."))
-            .setPlacedZone(
-                PlacedZone.newBuilder().setGroup(2).setMovesFrom(0).setMove(n1.requestId()))
-            .build());
-    Poll.until("the move has ended", () -> placed(n1, "example.").getMove().isEmpty());
-    assertOnlyIn(0, EXAMPLE);
+    assertCommitted(edit(n1, createZone("example.", 1)));
+    var elsewhere = PlacedZone.newBuilder().setGroup(2);
+    for (var move : List.of(elsewhere.clone().setMovesFrom(1), elsewhere.clone().setMovesTo(1))) {
+      n1.set(
+          Setting.newBuilder()
+              .setKey(Settings.key(Kind.PLACED_ZONE, "example."))
+              .setPlacedZone(move.setMove(n1.requestId()))
+              .build());
+      Poll.until(
+          "the move has ended",
+          () ->
+              placed(n1, "example.").getMove().isEmpty()
+                  && groups.get(2).state.settings().placedZones().isEmpty());
+      assertOnlyIn(1, EXAMPLE);
+    }
   }
 
   @Test

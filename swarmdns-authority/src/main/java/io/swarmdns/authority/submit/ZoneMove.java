@@ -121,9 +121,16 @@ public final class ZoneMove {
     if (rejection.isPresent()) {
       return rejection;
     }
-    if (lacks(source, zone)) { // The zone was deleted just before it was locked.
-      return release(author, zone, now, source);
-    }
+    return switch (presence(source, zone)) {
+      case PRESENT -> copyOrCancel(author, zone, now, source);
+      case DELETED -> release(author, zone, now, source);
+      case LOST -> keepOtherCopy(author, zone, now, now.getMovesTo());
+      case UNKNOWN -> ZoneMoveCopier.lagging(zone);
+    };
+  }
+
+  private Optional<Refused> copyOrCancel(
+      String author, ZoneId zone, PlacedZone now, GroupContext source) throws InterruptedException {
     var failure = copier.copy(author, zone, now, source);
     if (failure.isEmpty()) {
       return change(author, zone, now, cluster -> arrival(author, cluster, zone, source));
@@ -159,10 +166,12 @@ public final class ZoneMove {
     if (rejection.isPresent()) {
       return rejection;
     }
-    var lacking = here.filter(group -> lacks(group, zone));
-    if (lacking.isPresent() && lacking.get().state().deletedZone(zone).isEmpty()) {
-      // A recovery of the group has lost the zone, so the other copy is the only one.
-      return release(author, zone, now, lacking.get());
+    var presence = here.map(group -> presence(group, zone)).orElse(Presence.PRESENT);
+    if (presence == Presence.UNKNOWN) {
+      return ZoneMoveCopier.lagging(zone);
+    }
+    if (presence == Presence.LOST) {
+      return keepOtherCopy(author, zone, now, now.getMovesFrom());
     }
     if (here.isPresent()) {
       new ZonePrivacy(here.get(), settings).completeAfterMove(author, zone);
@@ -171,15 +180,39 @@ public final class ZoneMove {
     if (rejection.isPresent()) {
       return rejection;
     }
-    return lacking.isPresent()
-        ? release(author, zone, now, lacking.get())
-        : change(
-            author, zone, now, now.toBuilder().clearMovesFrom().clearMove().clearDetails().build());
+    return presence == Presence.DELETED
+        ? release(author, zone, now, here.orElseThrow())
+        : change(author, zone, now, atRest(now.getGroup()));
   }
 
-  /// Whether a group is known not to contain a zone.
-  private static boolean lacks(GroupContext group, ZoneId zone) {
-    return !group.state().has(zone) && group.tryCatchUp() && !group.state().has(zone);
+  /// Whether a moving zone is in the group that its placement names.
+  private enum Presence {
+    PRESENT,
+    /// The group's leader accepted a deletion before it had learned of the move.
+    DELETED,
+    /// A recovery has reverted the zone's group or group 0.
+    LOST,
+    UNKNOWN
+  }
+
+  private static Presence presence(GroupContext group, ZoneId zone) {
+    if (!group.state().has(zone) && !group.tryCatchUp()) {
+      return Presence.UNKNOWN;
+    }
+    if (group.state().has(zone)) {
+      return Presence.PRESENT;
+    }
+    return group.state().deletedZone(zone).isPresent() ? Presence.DELETED : Presence.LOST;
+  }
+
+  /// Ends the move in the other group, which may have the only copy.
+  private Optional<Refused> keepOtherCopy(String author, ZoneId zone, PlacedZone now, int other)
+      throws InterruptedException {
+    return change(author, zone, now, atRest(other));
+  }
+
+  private static PlacedZone atRest(int group) {
+    return PlacedZone.newBuilder().setGroup(group).build();
   }
 
   /// Ends the move of a zone that no longer exists, and completes the deletion.
@@ -214,8 +247,7 @@ public final class ZoneMove {
 
   /// Whether a zone is an overlay of this group that is neither being created nor moved.
   private boolean isLeftIn(GroupContext group, ZoneId overlay) {
-    return group.state().isOverlay(overlay)
-        && placed(overlay).equals(PlacedZone.newBuilder().setGroup(group.number()).build());
+    return group.state().isOverlay(overlay) && placed(overlay).equals(atRest(group.number()));
   }
 
   /// Has a group's leftover copy of a zone removed, by recording that the zone has just moved out

@@ -101,10 +101,14 @@ record ZoneMoveCopier(ZoneMove.MoveContext context) {
     var rejection = claim(author, zone, move, source.number());
     return rejection.isPresent() || await(() -> isMarked(source, zone, move))
         ? rejection
-        : refused(
-            Refused.Kind.NO_LEADER,
-            zone,
-            "this node has not caught up with the zone's placement group: retry later");
+        : lagging(zone);
+  }
+
+  static Optional<Refused> lagging(ZoneId zone) {
+    return refused(
+        Refused.Kind.NO_LEADER,
+        zone,
+        "this node has not caught up with the zone's placement group: retry later");
   }
 
   /// Copies the locked zone and the outcomes of its requests to the target group.
