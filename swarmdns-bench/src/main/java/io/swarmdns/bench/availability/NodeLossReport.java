@@ -1,5 +1,6 @@
 package io.swarmdns.bench.availability;
 
+import io.swarmdns.bench.cluster.ExactlyOnceFindings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +14,7 @@ final class NodeLossReport {
   private final Map<String, List<FaultEffect>> cases = new TreeMap<>();
   private final List<FaultEffect> etcdFaults = new ArrayList<>();
   private final List<UpdateChain.Findings> copies = new ArrayList<>();
+  private final ExactlyOnceFindings exactlyOnce = new ExactlyOnceFindings();
   private final Map<String, List<ClientTrials.Outcome>> clients = new TreeMap<>();
 
   NodeLossReport(Profile profile) {
@@ -44,6 +46,10 @@ final class NodeLossReport {
     copies.add(findings);
   }
 
+  void addExactlyOnce(ExactlyOnceFindings findings) {
+    exactlyOnce.add(findings);
+  }
+
   void addClientRun(String client, ClientTrials.Outcome outcome) {
     clients.computeIfAbsent(client, _ -> new ArrayList<>()).add(outcome);
   }
@@ -57,6 +63,7 @@ final class NodeLossReport {
       }
     }
     return copies.stream().allMatch(UpdateChain.Findings::isCorrect)
+        && exactlyOnce.problems().isEmpty()
         && clients.values().stream()
             .flatMap(List::stream)
             .allMatch(ClientTrials.Outcome::succeeded);
@@ -79,6 +86,9 @@ final class NodeLossReport {
     if (faults.isEmpty()) {
       return;
     }
+    var counts = new StringBuilder("RESULT node-loss case=exactly-once");
+    exactlyOnce.counts().forEach((key, value) -> counts.append(" %s=%d".formatted(key, value)));
+    System.out.println(counts);
     var during = EffectSummary.of(faults, FaultEffect::during);
     var recovery = EffectSummary.of(faults, FaultEffect::recovery);
     System.out.printf(

@@ -6,7 +6,9 @@ import io.swarmdns.bench.GracefulShutdown;
 import io.swarmdns.bench.IoAction;
 import io.swarmdns.bench.change.EtcdCluster;
 import io.swarmdns.bench.cluster.DelayLine;
+import io.swarmdns.bench.cluster.ExactlyOnceWorkload;
 import io.swarmdns.bench.cluster.NetworkNamespaces;
+import io.swarmdns.bench.cluster.RecordEdits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +18,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -110,14 +113,26 @@ public final class NodeLossSoak extends ClusterBenchCommand {
           List.of(
               () -> cluster.zone(target.held()).update(entry),
               () -> cluster.zone(target.forwarded()).update(entry));
-      var effects =
-          timer.measure(
-              senders,
-              () -> cluster.lose(victim, fault.kind()),
-              () -> cluster.restore(victim, fault.kind()));
+      String origin = "x" + number + ".placed.test.";
+      cluster.processes().edit(RecordEdits.createInGroup(origin, target.held().number()));
+      var exactlyOnce =
+          new ExactlyOnceWorkload(cluster.processes(), origin, Optional.of(UpdatedZone.KEY));
+      List<FaultEffect> effects;
+      try (exactlyOnce) {
+        exactlyOnce.start();
+        effects =
+            timer.measure(
+                senders,
+                () -> cluster.lose(victim, fault.kind()),
+                () -> cluster.restore(victim, fault.kind()));
+      }
       printEffect("held", target.held(), victim, effects.getFirst());
       printEffect("forwarded", target.forwarded(), victim, effects.getLast());
       report.addFault(fault.kind(), target, effects.getFirst(), effects.getLast());
+      var findings = exactlyOnce.check();
+      findings.problems().forEach(problem -> System.out.println("  WRONG: " + problem));
+      report.addExactlyOnce(findings);
+      cluster.processes().edit(RecordEdits.remove(origin));
     }
   }
 

@@ -22,8 +22,8 @@ import org.xbill.DNS.Update;
 record UpdatedZone(String origin, int group, int firstSerial, UpdateChain chain) {
   static final String KEY_NAME = "node-loss.";
   static final String KEY_SECRET = "bm9kZS1sb3NzLW5vZGUtbG9zcy1ub2RlLWxvc3MtMDA=";
+  static final TSIG KEY = new TSIG(TSIG.HMAC_SHA256, KEY_NAME, KEY_SECRET);
 
-  private static final TSIG KEY = new TSIG(TSIG.HMAC_SHA256, KEY_NAME, KEY_SECRET);
   private static final int TTL_SECONDS = 60;
   private static final int RESPONSE_BYTES_MAX = 512;
 

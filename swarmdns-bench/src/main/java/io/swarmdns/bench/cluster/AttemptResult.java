@@ -1,16 +1,21 @@
 package io.swarmdns.bench.cluster;
 
+import io.swarmdns.proto.Committed;
 import io.swarmdns.proto.Refused;
 
 /// The result of one attempt to submit an edit.
 public sealed interface AttemptResult {
   /// The edit is durable on a majority of the voters.
   ///
-  /// @param index the edit's index in the replicated log
   /// @param committedNanos the time from sending the edit until its commit was reported
   /// @param liveNanos the time from sending the edit until all live nodes served it, or -1 if the
   ///   client did not wait for that
-  record Done(long index, long committedNanos, long liveNanos) implements AttemptResult {}
+  record Done(Committed commit, long committedNanos, long liveNanos) implements AttemptResult {
+    /// Returns the edit's index in the replicated log.
+    public long index() {
+      return commit.getIndex();
+    }
+  }
 
   /// The edit was rejected and had no effect.
   record Rejected(Refused refused) implements AttemptResult {

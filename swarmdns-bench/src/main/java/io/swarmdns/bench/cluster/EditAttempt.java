@@ -1,6 +1,7 @@
 package io.swarmdns.bench.cluster;
 
 import io.grpc.StatusException;
+import io.swarmdns.proto.Committed;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.Wait;
@@ -16,7 +17,7 @@ public final class EditAttempt {
   public static AttemptResult send(BenchAdminClient node, EditRequest request, long timeoutMillis)
       throws InterruptedException {
     long startNanos = System.nanoTime();
-    long index = -1;
+    var commit = Committed.getDefaultInstance();
     long committedNanos = -1;
     var stub = node.stub().withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS);
     try {
@@ -25,10 +26,10 @@ public final class EditAttempt {
         switch (next.getProgressCase()) {
           case COMMITTED -> {
             committedNanos = System.nanoTime() - startNanos;
-            index = next.getCommitted().getIndex();
+            commit = next.getCommitted();
             if (request.getWait() == Wait.COMMITTED) {
               call.cancel("known", null);
-              return new AttemptResult.Done(index, committedNanos, -1);
+              return new AttemptResult.Done(commit, committedNanos, -1);
             }
           }
           case REFUSED -> {
@@ -39,7 +40,7 @@ public final class EditAttempt {
           }
           case LIVE -> {
             return next.getLive().getAllLive()
-                ? new AttemptResult.Done(index, committedNanos, System.nanoTime() - startNanos)
+                ? new AttemptResult.Done(commit, committedNanos, System.nanoTime() - startNanos)
                 : new AttemptResult.Unknown(
                     "the change is not served by all nodes: " + next.getLive());
           }

@@ -65,7 +65,7 @@ public record EditChainCheck(int lost, int doubled) {
 
   /// Returns the first label of each owner name in the zone. Works whether the exported names are
   /// relative or absolute.
-  private static Set<String> owners(BenchNode node, String origin)
+  static Set<String> owners(BenchNode node, String origin)
       throws IOException, InterruptedException {
     try {
       return node.admin()

@@ -6,6 +6,8 @@ import io.swarmdns.bench.cluster.BenchCluster;
 import io.swarmdns.bench.cluster.BenchNode;
 import io.swarmdns.bench.cluster.EditChainCheck;
 import io.swarmdns.bench.cluster.EditChainWriter;
+import io.swarmdns.bench.cluster.ExactlyOnceFindings;
+import io.swarmdns.bench.cluster.ExactlyOnceWorkload;
 import io.swarmdns.bench.cluster.RecordEdits;
 import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
@@ -50,6 +52,9 @@ final class FaultRound {
   private final StringJoiner description = new StringJoiner(", ");
   private final List<String> problems = new ArrayList<>();
 
+  /// Absent if the cluster grants no UPDATEs.
+  private Optional<ExactlyOnceWorkload> exactlyOnce = Optional.empty();
+
   /// The start of each fault, followed by the times of the repair and of the round's end.
   private final List<Long> eventNanos = new ArrayList<>();
 
@@ -67,6 +72,7 @@ final class FaultRound {
       int doubledEdits,
       double gapMillis,
       QueryChecker.Findings queries,
+      ExactlyOnceFindings exactlyOnce,
       List<String> problems) {
     boolean passed() {
       return problems.isEmpty()
@@ -98,12 +104,19 @@ final class FaultRound {
         writer.abandon();
       }
       throw new IOException(round.description + ": " + ExceptionText.of(e), e);
+    } finally {
+      round.exactlyOnce.ifPresent(ExactlyOnceWorkload::close);
     }
   }
 
   private Outcome run(FaultPlan plan) throws IOException, InterruptedException {
     var groups = createZones();
     var registerZone = groups.pollFirstEntry();
+    if (groups.remove(exactlyOnceZone()) != null) {
+      exactlyOnce =
+          Optional.of(
+              new ExactlyOnceWorkload(cluster.processes(), exactlyOnceZone(), Optional.empty()));
+    }
     var voters = cluster.voters();
     int drains = cluster.drains();
     var register = new RegisterWorkload(cluster, registerZone.getKey());
@@ -191,13 +204,25 @@ final class FaultRound {
     eventNanos.add(System.nanoTime());
   }
 
-  /// Creates one zone per writer, and one for the [RegisterWorkload].
+  private String exactlyOnceZone() {
+    return "x.r" + number + ".test.";
+  }
+
+  /// Creates one zone per writer, and one each for the [RegisterWorkload] and the
+  /// [ExactlyOnceWorkload].
   ///
   /// @return each zone's placement group, by origin
   private SortedMap<String, Integer> createZones() throws IOException, InterruptedException {
     var groups = new TreeMap<String, Integer>();
+    var origins = new ArrayList<String>();
     for (int i = 0; i <= Math.max(WRITERS, cluster.nodes().size()); i++) {
-      String origin = "w" + i + ".r" + number + ".test.";
+      origins.add("w" + i + ".r" + number + ".test.");
+    }
+    if (cluster.apiKey().isPresent()) {
+      origins.add(exactlyOnceZone());
+    }
+    for (int i = 0; i < origins.size(); i++) {
+      String origin = origins.get(i);
       var request = RecordEdits.create(origin).toBuilder();
       if (cluster.setup().groups() > 1) {
         request
@@ -238,6 +263,10 @@ final class FaultRound {
       return;
     }
     register.start();
+    exactlyOnce.ifPresent(ExactlyOnceWorkload::start);
+    if (cluster.setup().groups() > 1) {
+      exactlyOnce.ifPresent(workload -> workload.startMoves(cluster.setup().groups()));
+    }
     var admins = new ArrayList<>(cluster.processes().admins());
     for (String origin : origins) {
       Collections.rotate(admins, 1);
@@ -250,6 +279,7 @@ final class FaultRound {
       writer.end();
       writer.failure().ifPresent(e -> problems.add(writer.origin() + ": " + ExceptionText.of(e)));
     }
+    exactlyOnce.ifPresent(ExactlyOnceWorkload::close);
   }
 
   private String awaitEqual() throws IOException, InterruptedException {
@@ -284,6 +314,8 @@ final class FaultRound {
         }
       }
     }
+    var once = exactlyOnce.isPresent() ? exactlyOnce.get().check() : new ExactlyOnceFindings();
+    problems.addAll(once.problems());
     cluster.names().addWrittenNames(writers);
     cluster.removeOldZones();
     var queries = QueryChecker.Findings.NONE;
@@ -292,6 +324,6 @@ final class FaultRound {
       problems.addAll(node.checker().takeExamples());
       queries = queries.plus(node.checker().takeFindings());
     }
-    return new Outcome(what, operations, edits, lost, doubled, gapMillis, queries, problems);
+    return new Outcome(what, operations, edits, lost, doubled, gapMillis, queries, once, problems);
   }
 }

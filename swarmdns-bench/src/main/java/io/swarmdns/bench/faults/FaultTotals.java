@@ -31,6 +31,7 @@ public final class FaultTotals {
     add("unanswered", outcome.queries().unanswered());
     add("wrong_answers", outcome.queries().wrong());
     add("older_serials", outcome.queries().serialRegressions());
+    outcome.exactlyOnce().counts().forEach(this::add);
     add("wrong_faults", outcome.passed() ? 0 : 1);
     add("broken_swarms", 0);
     add(GAP, Math.round(outcome.gapMillis()));

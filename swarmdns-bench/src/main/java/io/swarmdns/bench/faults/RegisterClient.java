@@ -3,19 +3,17 @@ package io.swarmdns.bench.faults;
 import com.google.gson.Gson;
 import io.swarmdns.bench.cluster.AttemptResult;
 import io.swarmdns.bench.cluster.BenchNode;
+import io.swarmdns.bench.cluster.DnsOverTcp;
 import io.swarmdns.bench.cluster.EditAttempt;
 import io.swarmdns.bench.cluster.RecordEdits;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.testkit.wire.UdpClient;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +21,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
 import org.xbill.DNS.DClass;
-import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
@@ -102,29 +99,13 @@ record RegisterClient(BenchNode node, String origin, HttpClient http, String api
       if (value.isPresent()) {
         update.replace(record(value.getAsInt(), TTL_SECONDS));
       }
-      return switch (exchange(update.toWire()).getRcode()) {
+      return switch (DnsOverTcp.exchange(node, update, TIMEOUT).getRcode()) {
         case Rcode.NOERROR -> Result.DONE;
         case Rcode.NXRRSET -> Result.MISMATCH;
         default -> Result.UNKNOWN;
       };
     } catch (IOException _) {
       return Result.UNKNOWN;
-    }
-  }
-
-  private Message exchange(byte[] request) throws IOException {
-    try (var socket = new Socket()) {
-      socket.connect(node.home().dns(), (int) TIMEOUT.toMillis());
-      socket.setSoTimeout((int) TIMEOUT.toMillis());
-      socket
-          .getOutputStream()
-          .write(
-              ByteBuffer.allocate(Short.BYTES + request.length)
-                  .putShort((short) request.length)
-                  .put(request)
-                  .array());
-      var in = new DataInputStream(socket.getInputStream());
-      return new Message(in.readNBytes(in.readUnsignedShort()));
     }
   }
 
