@@ -7,16 +7,22 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.leader.SettingsBarrier;
+import io.swarmdns.authority.live.ForwardedAcknowledgements;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.peer.identity.CertifiedSubject;
 import io.swarmdns.peer.identity.CertifiedSubject.Kind;
+import io.swarmdns.proto.Committed;
+import io.swarmdns.zone.name.ZoneId;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateParsingException;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the headers of a call that another node has forwarded. The headers identify the original
@@ -27,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 /// forwardable. Trusting the headers gives a primary node no additional power, because a primary
 /// node can change zones anyway. [NodeRoleInterceptor] restricts the calls that witnesses and
 /// backup nodes forward, using [#forwardedBy].
-public record ForwardedCallInterceptor(OperationTable operations, SettingsBarrier barrier)
+public record ForwardedCallInterceptor(
+    OperationTable operations, SettingsBarrier barrier, Supplier<Settings> settings)
     implements ServerInterceptor {
   private static final Metadata.Key<String> CALLER = header("swarmdns-caller");
   private static final Metadata.Key<String> GROUP = header("swarmdns-group");
@@ -119,7 +126,7 @@ public record ForwardedCallInterceptor(OperationTable operations, SettingsBarrie
             context.withValue(SettingsWriter.COMMENT, new String(comment, StandardCharsets.UTF_8));
       }
       return Contexts.interceptCall(
-          context, afterSettings(call, headers.get(SETTINGS)), headers, next);
+          context, afterSettings(reportingPlacement(call), headers.get(SETTINGS)), headers, next);
     } catch (StatusRuntimeException e) {
       call.close(e.getStatus(), new Metadata());
       return new ServerCall.Listener<>() {};
@@ -136,6 +143,41 @@ public record ForwardedCallInterceptor(OperationTable operations, SettingsBarrie
         var _ = applied.thenRun(() -> call.request(count));
       }
     };
+  }
+
+  /// Adds the trailer [ForwardedAcknowledgements#PLACEMENT_INDEX] if the call may have created or
+  /// deleted a zone.
+  private <Q, R> ServerCall<Q, R> reportingPlacement(ServerCall<Q, R> call) {
+    var before = settings.get();
+    return new ForwardingServerCall.SimpleForwardingServerCall<>(call) {
+      private volatile boolean mayHavePlaced;
+
+      @Override
+      public void sendMessage(R response) {
+        for (var commit : ForwardedAcknowledgements.commitsIn(response)) {
+          if (commit.getRepeated() || hasNewPlacement(commit, before)) {
+            mayHavePlaced = true;
+          }
+        }
+        call.sendMessage(response);
+      }
+
+      @Override
+      public void close(Status status, Metadata trailers) {
+        if (mayHavePlaced) {
+          long index = settings.get().order().applied();
+          trailers.put(ForwardedAcknowledgements.PLACEMENT_INDEX, Long.toString(index));
+        }
+        call.close(status, trailers);
+      }
+    };
+  }
+
+  private boolean hasNewPlacement(Committed commit, Settings before) {
+    var now = settings.get();
+    return commit.getZonesList().stream()
+        .map(zone -> ZoneId.parse(zone.getOrigin()))
+        .anyMatch(zone -> !now.placedZone(zone).equals(before.placedZone(zone)));
   }
 
   private static int parseGroup(@Nullable String text) {

@@ -211,7 +211,8 @@ public final class OperationTable {
     rows.values().forEach(row -> service.addMethod(row.definition()));
     return ServerInterceptors.interceptForward(
         service.build(),
-        new ForwardedCallInterceptor(this, new SettingsBarrier(context.state())),
+        new ForwardedCallInterceptor(
+            this, new SettingsBarrier(context.state()), context::clusterSettings),
         roles,
         new ReplyBudgetInterceptor(this),
         new DiagnosticsInterceptor(),

@@ -25,6 +25,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -75,6 +76,8 @@ public final class LeaderClient {
   private final Object streamLock = new Object();
   private @Nullable SubmitStream stream;
   private String streamTo = "";
+  private volatile LongFunction<CompletableFuture<?>> localServing =
+      CompletableFuture::completedFuture;
 
   /// The services that handle edits and uploads when this node is the leader.
   private record LocalLeader(PeerService service, Uploader uploader) {}
@@ -147,6 +150,19 @@ public final class LeaderClient {
     this.timer = timer;
     this.sender = sender;
     this.nanos = nanos;
+  }
+
+  /// Delays each committed outcome until this node serves the edit.
+  ///
+  /// @param serving given a log index, returns a future that completes at that moment
+  public void setLocalServing(LongFunction<CompletableFuture<?>> serving) {
+    localServing = serving;
+  }
+
+  private CompletableFuture<EditOutcome> whenServed(EditOutcome outcome) {
+    return outcome instanceof EditOutcome.Committed committed
+        ? localServing.apply(committed.index()).handle((_, _) -> outcome)
+        : CompletableFuture.completedFuture(outcome);
   }
 
   private boolean isMember() {
@@ -349,7 +365,7 @@ public final class LeaderClient {
       var _ =
           outcome.whenComplete((result, _) -> counts.count(result, nanos.getAsLong() - startNanos));
       send();
-      return outcome;
+      return outcome.thenCompose(LeaderClient.this::whenServed);
     }
 
     private void send() {

@@ -88,7 +88,17 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
       Optional<CertifiedSubject> caller, SubmitRequest request) {
     return rejection(caller, request)
         .map(CompletableFuture::completedFuture)
-        .orElseGet(() -> submit(withReceiver(caller, request)));
+        .orElseGet(() -> {
+          var outcome = submit(withReceiver(caller, request));
+          return request.getLive() ? outcome : withBroadcast(outcome); // See #prepare.
+        });
+  }
+
+  /// Sends the commit index without waiting for the next heartbeat, because a follower applies an
+  /// edit before it acknowledges the edit.
+  private CompletableFuture<EditOutcome> withBroadcast(CompletableFuture<EditOutcome> outcome) {
+    var _ = outcome.thenRun(broadcaster::request);
+    return outcome;
   }
 
   /// Returns the outcome for a forwarded request that this node does not accept, or empty if the
@@ -175,10 +185,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     }
     try {
       var outcome = uploader.submit(request);
-      if (request.getLive()) {
-        var _ = outcome.thenRun(broadcaster::request);
-      }
-      return outcome;
+      return request.getLive() ? withBroadcast(outcome) : outcome;
     } catch (ChangesetRefused e) {
       return CompletableFuture.completedFuture(new EditOutcome.Rejected(e.refused()));
     }
@@ -202,7 +209,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     reply(
         refused.isPresent() && editor.isLeader()
             ? CompletableFuture.completedFuture(new EditOutcome.Rejected(refused.get()))
-            : change(change.toBuilder().setNode(node).setAuthor(author).build()),
+            : withBroadcast(change(change.toBuilder().setNode(node).setAuthor(author).build())),
         observer);
   }
 

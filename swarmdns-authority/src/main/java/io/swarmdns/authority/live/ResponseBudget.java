@@ -10,9 +10,9 @@ import java.time.Duration;
 public record ResponseBudget(long endNanos) {
   private static final Duration TOTAL = Duration.ofMillis(1_200);
 
-  /// After a slow commit, the other nodes still get this long to apply the change. Tests raise the
-  /// value, because their nodes share an overloaded machine.
-  private static final long FINAL_WAIT_MILLIS_MIN = Long.getLong("swarmdns.final-wait-millis", 150);
+  /// After a slow commit, the nodes still get this long to apply the change. Tests raise the value,
+  /// because their nodes share an overloaded machine.
+  public static final long FINAL_WAIT_MILLIS_MIN = Long.getLong("swarmdns.final-wait-millis", 150);
 
   /// Returns the budget of a request that has just arrived from a client.
   public static ResponseBudget start() {

@@ -164,7 +164,15 @@ public final class ClusterNode implements AutoCloseable {
     channels = new PeerChannels(trust);
     var shared =
         new GroupReplica.SharedContext(
-            name, clock, random, timer, workers, ticker::markActive, relay::seenEdit, recoveries);
+            name,
+            clock,
+            random,
+            timer,
+            workers,
+            ticker::markActive,
+            relay::seenEdit,
+            relay,
+            recoveries);
     signing = NodeSigning.create(options, trust, served, this::settings, shared);
     var context =
         new LocalGroup.Context(

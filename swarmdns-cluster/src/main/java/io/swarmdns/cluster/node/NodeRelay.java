@@ -66,6 +66,11 @@ final class NodeRelay implements PeerRoutes {
   }
 
   @Override
+  public void acknowledged(int group, long edit) {
+    endpoints.ifPresent(relay -> relay.routes().acknowledged(group, edit));
+  }
+
+  @Override
   public List<PeerRoute> ranking() {
     return endpoints.map(relay -> relay.routes().ranking()).orElse(List.of());
   }

@@ -34,6 +34,7 @@ import io.swarmdns.raft.log.LogStatus;
 import io.swarmdns.raft.log.ReplaceableLog;
 import io.swarmdns.raft.log.ReplicatedLog;
 import io.swarmdns.raft.ratis.RatisLog;
+import io.swarmdns.routing.relay.PeerRoutes;
 import io.swarmdns.system.NodeClock;
 import io.swarmdns.system.TaskFailure;
 import io.swarmdns.zone.check.ZoneTextLoader;
@@ -87,6 +88,7 @@ public final class GroupReplica implements AutoCloseable {
   private final ProgressTracker board = new ProgressTracker();
   private final LeaderConflicts leaderConflicts = new LeaderConflicts(System::nanoTime);
   private final CatchUpTracker catchUp = new CatchUpTracker(System::nanoTime);
+  private final CatchUpTarget catchUpTarget = new CatchUpTarget(System::nanoTime);
 
   private final ExecutorService editorExecutor;
 
@@ -97,6 +99,8 @@ public final class GroupReplica implements AutoCloseable {
   private volatile @Nullable Opened opened;
   private volatile @Nullable Joined joined;
   private volatile @Nullable Started started;
+
+  private volatile boolean hasCaughtUp;
 
   /// Whether the zones differ from the leader's zones and must be fetched again.
   private volatile boolean hasDiverged;
@@ -136,7 +140,7 @@ public final class GroupReplica implements AutoCloseable {
   /// @param workers runs blocking tasks
   /// @param onProgress runs when any node reports that it has applied an edit
   /// @param lastSeenEdit returns the index of a group's newest edit that this node's clients have
-  ///   seen in relayed answers, or -1 if unknown
+  ///   seen on other nodes, or -1 if unknown
   public record SharedContext(
       String name,
       NodeClock clock,
@@ -145,6 +149,7 @@ public final class GroupReplica implements AutoCloseable {
       ExecutorService workers,
       Runnable onProgress,
       IntToLongFunction lastSeenEdit,
+      PeerRoutes routes,
       RecoveryFile recoveries) {}
 
   /// @param store the group's zones, which no other component may change
@@ -261,6 +266,10 @@ public final class GroupReplica implements AutoCloseable {
     var leader =
         new LeaderClient(
             shared.name(), log, service, uploader, stubs, shared.timer(), senderExecutor);
+    var ownCopy =
+        new OwnCopyWaits(
+            state, index -> shared.routes().acknowledged(number, index), shared.workers());
+    leader.setLocalServing(ownCopy::whenServed);
     var monitor =
         new EditorMonitor(
             new StallDetector(editor, System::nanoTime), log, this::peerId, shared.workers());
@@ -509,16 +518,10 @@ public final class GroupReplica implements AutoCloseable {
     return number != 0 || status.appliedIndex() >= status.committedIndex();
   }
 
-  /// Returns whether this node has applied all entries that were committed when it queried the
-  /// leader.
+  /// Returns whether, at the last call of [#freshness], this node had applied the entries that the
+  /// leader had committed and that clients had seen. See [CatchUpTarget].
   boolean hasCaughtUp() {
-    var now = joined();
-    var status = now.log.status();
-    if (status.role() == LogRole.LEADER) {
-      return true;
-    }
-    long committed = now.progress.committedAtLeader();
-    return committed >= 0 && status.appliedIndex() >= committed;
+    return hasCaughtUp;
   }
 
   /// Returns the freshness of the local copy, relative to the state that this node served before
@@ -532,12 +535,18 @@ public final class GroupReplica implements AutoCloseable {
     var status = status();
     long leaderIndex = status.leader().map(PeerIds::node).map(board::index).orElse(-1L);
     long localIndex = state.position().index();
-    boolean caughtUp = now != null && hasCaughtUp() && relayedEdits.areApplied();
+    boolean leads = now != null && status.role() == LogRole.LEADER;
+    long committedIndex = now == null || leads ? -1 : now.progress.committedAtLeader();
+    long newestIndex = Math.max(committedIndex, relayedEdits.lastIndex().getAsLong());
     var running = started;
     if (running != null && running.peerMonitor.isLeaderLinkBroken()) {
       leaderIndex = Math.max(leaderIndex, running.peerMonitor.comparison().lastIndex());
-      caughtUp &= localIndex >= leaderIndex;
+      newestIndex = Math.max(newestIndex, leaderIndex);
     }
+    boolean caughtUp =
+        (leads || committedIndex >= 0)
+            && catchUpTarget.isReached(status.appliedIndex(), newestIndex);
+    hasCaughtUp = caughtUp;
     var freshness = catchUp.update(status, caughtUp, localIndex, leaderIndex, comparePeers());
     if (open.resyncMarker.isSet() != catchUp.isResyncing()) {
       shared.workers().execute(() -> open.resyncMarker.update(catchUp));

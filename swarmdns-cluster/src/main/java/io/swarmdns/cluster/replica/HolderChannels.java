@@ -1,8 +1,10 @@
 package io.swarmdns.cluster.replica;
 
 import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
 import io.grpc.Status;
 import io.swarmdns.authority.leader.NodePermissions;
+import io.swarmdns.authority.live.ForwardedAcknowledgements;
 import io.swarmdns.authority.placement.GossipGroups;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.gossip.membership.Member;
@@ -66,14 +68,14 @@ public record HolderChannels(
 
   /// Returns channels to the peer ports of the holders that have caught up.
   public List<Channel> peerPorts(int group) {
-    return open(current(group), lagging(group));
+    return open(group, current(group), lagging(group));
   }
 
   /// Returns channels to the control ports of the holders that have caught up.
   public List<Channel> controlPorts(int group) {
     var holders = current(group);
     holders.replaceAll((_, address) -> controlPort(address));
-    return open(holders, lagging(group));
+    return open(group, holders, lagging(group));
   }
 
   /// Like [#peerPorts], but includes holders that no leader has confirmed, because they also answer
@@ -87,7 +89,7 @@ public record HolderChannels(
         outdated.add(route.name());
       }
     }
-    return open(holders, outdated);
+    return open(group, holders, outdated);
   }
 
   /// A node's control port is one below its peer port.
@@ -129,7 +131,7 @@ public record HolderChannels(
     return routes.ranking().stream().map(PeerRoute::name).toList();
   }
 
-  private List<Channel> open(Map<String, HostPort> holders, Set<String> outdated) {
+  private List<Channel> open(int group, Map<String, HostPort> holders, Set<String> outdated) {
     holders.keySet().removeIf(isExcluded);
     var later = new ArrayList<>(holders.keySet());
     later.retainAll(linked());
@@ -137,7 +139,10 @@ public record HolderChannels(
     holders.forEach((name, address) -> {
       later.remove(name);
       var alternatives = List.copyOf(later);
-      var channel = channels.apply(name, address);
+      var channel =
+          ClientInterceptors.intercept(
+              channels.apply(name, address),
+              new ForwardedAcknowledgements(group, routes::acknowledged));
       opened.add(
           alternatives.isEmpty()
               ? channel

@@ -27,7 +27,7 @@ record RelayedEdits(GroupState state, LongSupplier lastIndex) {
     }
   }
 
-  boolean areApplied() {
+  private boolean areApplied() {
     return state.position().index() >= lastIndex.getAsLong();
   }
 }

@@ -11,6 +11,7 @@ import io.swarmdns.authority.xfrout.XfrRequest;
 import io.swarmdns.authority.xfrout.XfrResponder;
 import io.swarmdns.authority.xfrout.XfrSink;
 import io.swarmdns.proto.Grant.Verb;
+import io.swarmdns.proto.UpdateFence;
 import io.swarmdns.system.RateLimitedLogger;
 import io.swarmdns.transport.core.ClientAddress;
 import io.swarmdns.zone.answer.Batch.Transport;
@@ -170,6 +171,12 @@ public record DnsRequestHandler(
   ///
   /// @param sink receives the response messages
   Outcome handle(ClientMessage asReceived, XfrSink sink) throws InterruptedException {
+    return handle(asReceived, _ -> {}, sink);
+  }
+
+  /// @param onCommit receives the log position of a committed UPDATE, before the response is sent
+  Outcome handle(ClientMessage asReceived, Consumer<UpdateFence> onCommit, XfrSink sink)
+      throws InterruptedException {
     byte[] message = asReceived.bytes();
     var client = asReceived.client();
     var received = verify(asReceived);
@@ -199,12 +206,13 @@ public record DnsRequestHandler(
         sink.send(answer);
         yield Outcome.ANSWERED;
       }
-      case Received.Unsigned(byte[] plain) -> handle(asReceived, plain, requester, sink);
+      case Received.Unsigned(byte[] plain) -> handle(asReceived, plain, requester, onCommit, sink);
       case Received.Signed(byte[] plain, var key, var conversation) ->
           handle(
               asReceived,
               plain,
               requester,
+              onCommit,
               next ->
                   sink.send(
                       conversation.sign(truncateToFit(next, plain, client, key), nowSeconds())));
@@ -264,7 +272,12 @@ public record DnsRequestHandler(
     return clock.millis() / 1_000;
   }
 
-  private Outcome handle(ClientMessage asReceived, byte[] plain, Requester requester, XfrSink sink)
+  private Outcome handle(
+      ClientMessage asReceived,
+      byte[] plain,
+      Requester requester,
+      Consumer<UpdateFence> onCommit,
+      XfrSink sink)
       throws InterruptedException {
     var client = asReceived.client();
     var read = DnsRequest.parse(plain);
@@ -299,7 +312,8 @@ public record DnsRequestHandler(
         var rcode =
             handleUpdate(
                 () -> requestedZone(request, client, requester),
-                new UpdateHandler.UpdateRequest(plain, asReceived, requester));
+                new UpdateHandler.UpdateRequest(plain, asReceived, requester),
+                onCommit);
         if (rcode.isEmpty()) {
           yield Outcome.MOVING;
         }
@@ -330,7 +344,9 @@ public record DnsRequestHandler(
 
   /// @return the RCODE, or empty if the UPDATE will be repeated
   private OptionalInt handleUpdate(
-      Supplier<RequestedZone> resolve, UpdateHandler.UpdateRequest updateRequest)
+      Supplier<RequestedZone> resolve,
+      UpdateHandler.UpdateRequest updateRequest,
+      Consumer<UpdateFence> onCommit)
       throws InterruptedException {
     RequestedZone zone;
     UpdateHandler.Result result;
@@ -342,6 +358,7 @@ public record DnsRequestHandler(
     if (result.mayBeMoving() && updateRequest.asReceived().repeatsIfMoving()) {
       return OptionalInt.empty();
     }
+    result.commit().ifPresent(onCommit);
     metrics.countUpdate(result.rcode());
     if (!result.reason().isEmpty()) { // applied updates are logged by the audit logger
       logUnappliedUpdate(

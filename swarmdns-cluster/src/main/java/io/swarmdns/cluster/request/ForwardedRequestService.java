@@ -107,16 +107,18 @@ public final class ForwardedRequestService extends RequestsGrpc.RequestsImplBase
         responses.complete(newAnswer(query).build());
         return;
       }
+      // The sender must serve a committed UPDATE, which this node's copy may still lack.
+      var commit = RequestAnswer.newBuilder();
       var end =
           handler
               .get()
               .handle(
                   trusted(query, node),
+                  commit::setFence,
                   message -> {
+                    var answer = commit.hasFence() ? commit : newAnswer(query);
                     responses.sendBlocking(
-                        newAnswer(query)
-                            .setMessage(UnsafeByteOperations.unsafeWrap(message))
-                            .build());
+                        answer.setMessage(UnsafeByteOperations.unsafeWrap(message)).build());
                     return true;
                   });
       switch (end) {

@@ -68,13 +68,19 @@ public record UpdateHandler(
   /// @param reason the explanation for the log; empty if the zone was changed
   /// @param mayBeMoving whether a move of the zone to another placement group or an outdated fence
   ///   can explain the failure
-  record Result(int rcode, String reason, boolean mayBeMoving) {
+  /// @param commit the position of a committed UPDATE in the log
+  record Result(int rcode, String reason, boolean mayBeMoving, Optional<UpdateFence> commit) {
     Result(int rcode, String reason) {
-      this(rcode, reason, false);
+      this(rcode, reason, false, Optional.empty());
     }
 
     private Result duringMove() {
-      return new Result(rcode, reason, true);
+      return new Result(rcode, reason, true, commit);
+    }
+
+    private Result committedAt(int group, long index) {
+      var position = UpdateFence.newBuilder().setGroup(group).setLogIndex(index).build();
+      return new Result(rcode, reason, mayBeMoving, Optional.of(position));
     }
   }
 
@@ -220,7 +226,8 @@ public record UpdateHandler(
     return switch (outcome) {
       case EditOutcome.Committed committed -> {
         group.waits().awaitWithin(committed.index(), updateRequest.asReceived.budget());
-        yield new Result(Rcode.NOERROR, committed.zones().isEmpty() ? NOTHING_CHANGED : "");
+        yield new Result(Rcode.NOERROR, committed.zones().isEmpty() ? NOTHING_CHANGED : "")
+            .committedAt(group.number(), committed.index());
       }
       case EditOutcome.Rejected(var refused) when needsRepetition(refused, fence) ->
           new Result(Rcode.SERVFAIL, text(refused)).duringMove();

@@ -56,6 +56,9 @@ class HolderChannelsTest {
     }
 
     @Override
+    public void acknowledged(int group, long edit) {}
+
+    @Override
     public CompletableFuture<?> probe(String peer) {
       var reply = new CompletableFuture<String>();
       var millis = replyMillis.get(peer);

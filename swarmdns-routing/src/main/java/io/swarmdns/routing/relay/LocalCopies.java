@@ -18,8 +18,8 @@ public interface LocalCopies {
   /// Returns false while the node is starting, catching up or stopping.
   boolean isCurrent();
 
-  /// Sets the placement groups whose local copy is older than a relayed answer that a client has
-  /// received or is about to receive. Queries for these groups must be relayed from the moment this
-  /// method returns.
+  /// Sets the placement groups whose local copy is older than an answer or acknowledgement that a
+  /// client has received or is about to receive. Queries for these groups must be relayed from the
+  /// moment this method returns.
   void markOutdated(Set<Integer> groups);
 }

@@ -12,4 +12,10 @@ public interface PeerRoutes {
   /// Returns a future that completes when the peer has replied on its link. It never completes if
   /// the link is broken.
   CompletableFuture<?> probe(String peer);
+
+  /// Makes this node serve an edit from now on. While the local copy of the placement group lacks
+  /// the edit, queries go to a peer that has it.
+  ///
+  /// @param edit the log index of an edit that this node is about to acknowledge
+  void acknowledged(int group, long edit);
 }

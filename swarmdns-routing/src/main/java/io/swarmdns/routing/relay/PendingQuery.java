@@ -170,8 +170,7 @@ final class PendingQuery {
 
   /// Checks an answer that includes edits only up to `edit`. If the client could already have seen
   /// a newer edit, returns the slot of the peer that supplied that edit. Otherwise returns
-  /// [PheromoneRouter#NO_PEER]. A query is redirected in this way only once; the next answer is
-  /// accepted even if it is outdated.
+  /// [PheromoneRouter#NO_PEER]. A query is redirected in this way only once.
   int slotWithNewerEdit(long edit) {
     return seen != null && fallback == null && !ended && edit < seen.edit()
         ? seen.slot()

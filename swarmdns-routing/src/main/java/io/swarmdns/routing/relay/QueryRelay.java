@@ -230,10 +230,16 @@ public final class QueryRelay implements PeerRoutes, AutoCloseable {
     return limiter.available(nanoClock.getAsLong());
   }
 
-  /// Returns the last edit of a placement group that was seen in a recent relayed answer, or -1 if
-  /// there is none.
+  /// Returns the last edit of a placement group that a client has seen recently, or -1 if there is
+  /// none.
   public long seenEdit(int group) {
     return seen.recent(group);
+  }
+
+  @Override
+  public void acknowledged(int group, long edit) {
+    seen.acknowledged(group, edit);
+    run(this::markActive); // A poll notices when the local copy has caught up.
   }
 
   @Override

@@ -456,6 +456,10 @@ final class RelayDispatcher {
     } else if (newer != PheromoneRouter.NO_PEER) {
       query.keepFallback(reply);
       retryForNewer(query, newer, now);
+    } else if (query.hasSeenLaterThan(edit)) {
+      query.keepFallback(reply); // No peer is known to have the edit, so each holder is tried.
+      query.markBehind(from.slot());
+      misdirected(query, now);
     } else if (peerTable.isOutranked(from, query.group())) {
       query.keepFallback(reply); // A current holder may only be slow.
       query.attemptFailed();

@@ -10,11 +10,10 @@ import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
 
 /// Tracks, for each placement group, the newest edit that this node's clients may have seen in a
-/// relayed answer. Later answers, relayed or local, must include that edit.
+/// relayed answer or an acknowledgement. Later answers, relayed or local, must include that edit.
 ///
-/// A local copy that lacks the edit is marked as outdated *before* the relayed answer is sent, so
-/// the client's next query cannot be answered from that copy. Confined to the relaying thread,
-/// except for [#recent].
+/// A local copy that lacks the edit is marked as outdated *before* the client gets its response, so
+/// the client's next query cannot be answered from that copy. Thread-safe.
 final class SeenEdits {
   static final long NONE = -1;
 
@@ -28,7 +27,8 @@ final class SeenEdits {
   static final long ORPHANED_MAX_NANOS = 60_000_000_000L;
 
   /// @param edit the last edit that a relayed answer may have included, or [#NONE] if unknown
-  /// @param slot the router slot of the peer that answered
+  /// @param slot the router slot of the peer that answered; [PheromoneRouter#NO_PEER] if the edit
+  ///   was acknowledged instead
   /// @param nanos the time of that answer
   /// @param availableNanos the last time at which any peer may have had the edit
   record Seen(long edit, int slot, long nanos, long availableNanos) {}
@@ -51,14 +51,22 @@ final class SeenEdits {
   }
 
   /// Returns the group's newest edit if it was seen in the last five seconds, otherwise [#NONE].
-  /// Thread-safe.
   long recent(int group) {
     var seen = newest(group);
     return clock.getAsLong() - seen.nanos > RECENT_NANOS ? NONE : seen.edit;
   }
 
+  /// Records an edit that this node is about to acknowledge.
+  synchronized void acknowledged(int group, long edit) {
+    if (edit > newest(group).edit) {
+      long now = clock.getAsLong();
+      newest.put(group, new Seen(edit, PheromoneRouter.NO_PEER, now, now));
+      markOutdated();
+    }
+  }
+
   /// Records a peer's answer to a query for this group, before the client receives it.
-  void answered(int group, RelayedAnswers message, int by) {
+  synchronized void answered(int group, RelayedAnswers message, int by) {
     // Group 0 records the placement of zones. While the local copy of group 0 is outdated, the
     // answer may come from a different group than this node expects.
     if (!local.isCurrent() || outdated.contains(0)) {
@@ -71,7 +79,7 @@ final class SeenEdits {
   /// Records the edits in a peer's reply to a scout, if this node is not up to date. This node
   /// thereby learns which edits it has missed, and can reject answers from peers that have also
   /// missed those edits.
-  void scouted(RelayedAnswers message, int by) {
+  synchronized void scouted(RelayedAnswers message, int by) {
     if (!local.isCurrent()) {
       recordAllEdits(message, by);
     }
@@ -98,7 +106,7 @@ final class SeenEdits {
   }
 
   /// Returns whether the local copy can answer for this group without consulting a peer.
-  boolean isLocalCopySufficient(int group) {
+  synchronized boolean isLocalCopySufficient(int group) {
     if (!local.isCurrent()) {
       return false;
     }
@@ -118,7 +126,7 @@ final class SeenEdits {
   /// copies that have caught up.
   ///
   /// @param isAvailable given a group and an edit, tests whether any peer may have that edit
-  void prune(BiPredicate<Integer, Long> isAvailable) {
+  synchronized void prune(BiPredicate<Integer, Long> isAvailable) {
     long now = clock.getAsLong();
     newest.forEach((group, seen) -> {
       if (isAvailable.test(group, seen.edit)) {

@@ -265,6 +265,21 @@ class MonotonicAnswersTest {
     assertEquals(List.of("failed"), outcomes.all());
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anAcknowledgedEditIsServedByThePeerThatHasIt(boolean hasLocalCopy) {
+    local.current = true;
+    isZoneLoaded = hasLocalCopy;
+    link(Map.of("a", current(95), "b", current(95), "c", current(95), "d", current(95)));
+    long edit = 95;
+    for (var name : List.of("a", "b", "c", "d")) {
+      peers.put(name, current(++edit));
+      fixture.seen.acknowledged(GROUP, edit);
+      assertEquals(Set.of(GROUP), local.outdated);
+      assertEquals(edit, query().edit);
+    }
+  }
+
   @Test
   void anAnswerMayComeFromAnyGroupWhileTheNodeIsBehind() {
     link(Map.of("a", current(95)));
