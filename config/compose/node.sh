@@ -181,7 +181,7 @@ if [ -n "${SWARMDNS_SWARM_BOOTSTRAP_PEERS:-}" ]; then
   create_secret
   load_zones_if_founder &
 else
-  if [ ! -d "$DATA/identity" ]; then
+  if [ ! -e "$DATA/identity/root.pem" ]; then
     announce empty
     if [ -n "${FOUNDS_FOR:-}" ]; then
       found_or_rejoin

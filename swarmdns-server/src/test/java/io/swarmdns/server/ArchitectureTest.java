@@ -20,10 +20,12 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.swarmdns.backup.vault.Retention;
 import io.swarmdns.backup.vault.RetentionPolicy;
 import io.swarmdns.cluster.clock.ClockMonitor;
+import io.swarmdns.system.DurableFiles;
 import io.swarmdns.system.NodeClock;
 import io.swarmdns.system.TrustedTime;
 import java.io.File;
 import java.nio.file.Files;
+import java.nio.file.spi.FileSystemProvider;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -195,6 +197,36 @@ class ArchitectureTest {
         && access
             .getName()
             .matches("exists|is(Directory|File|Hidden)|can\\w+|length|lastModified|list(Files)?");
+  }
+
+  /// A renamed file can be empty or missing after a power cut, unless it is synced in the right
+  /// order.
+  @Test
+  void onlyDurableFilesRenamesFiles() {
+    var product = WITH_COMMAND_LINE.that(resideOutsideOfPackages("..bench..", "..testkit.."));
+    noClasses()
+        .that()
+        .doNotBelongToAnyOf(DurableFiles.class)
+        .should()
+        .accessTargetWhere(
+            isMethod(Files.class, "move")
+                .or(isMethod(FileSystemProvider.class, "move"))
+                .or(isMethod(File.class, "renameTo")))
+        .check(product);
+    // A socket and the query log need not survive a power cut. The others sync by themselves.
+    noClasses()
+        .that()
+        .haveNameNotMatching(
+            ".*\\.(OwnerSocket|RotatingFile|ZoneExporter|DirectoryVault|ExclusiveRename)(\\$.*)?")
+        .should()
+        .accessTargetWhere(isMethod(DurableFiles.class, "renameWithoutSync"))
+        .check(product);
+  }
+
+  private static DescribedPredicate<JavaAccess<?>> isMethod(Class<?> owner, String name) {
+    return DescribedPredicate.describe(
+        "the target is " + owner.getSimpleName() + "." + name,
+        access -> access.getTargetOwner().isEquivalentTo(owner) && access.getName().equals(name));
   }
 
   /// The released API of quantumbackup takes the time as a plain number.

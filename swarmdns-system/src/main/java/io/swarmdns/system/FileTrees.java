@@ -2,10 +2,8 @@ package io.swarmdns.system;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Objects;
 
@@ -19,23 +17,6 @@ public final class FileTrees {
       return paths.toList().reversed();
     } catch (UncheckedIOException e) {
       throw Objects.requireNonNull(e.getCause());
-    }
-  }
-
-  /// Creates a directory and its missing ancestors, so that they survive a power cut.
-  public static void createDurably(Path directory) throws IOException {
-    var parent = directory.toAbsolutePath().getParent();
-    if (parent != null && !Files.isDirectory(directory)) {
-      createDurably(parent);
-      Files.createDirectories(directory);
-      sync(parent);
-    }
-  }
-
-  /// Syncs a file or a directory to disk.
-  public static void sync(Path path) throws IOException {
-    try (var channel = FileChannel.open(path, StandardOpenOption.READ)) {
-      channel.force(true);
     }
   }
 

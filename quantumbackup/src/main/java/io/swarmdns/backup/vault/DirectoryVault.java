@@ -1,6 +1,7 @@
 package io.swarmdns.backup.vault;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.system.DurableFiles;
 import io.swarmdns.system.Internal;
 import io.swarmdns.system.PageCache;
 import io.swarmdns.system.WritableDirectories;
@@ -14,7 +15,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.security.DigestInputStream;
@@ -277,7 +277,7 @@ public final class DirectoryVault extends OwnVault {
     // Every object name has a directory part.
     createDirectories(Objects.requireNonNull(target.getParent()));
     capacity.remove(size(name));
-    Files.move(path(name), target, StandardCopyOption.REPLACE_EXISTING);
+    DurableFiles.renameWithoutSync(path(name), target);
     Files.setLastModifiedTime(target, FileTime.from(Instant.now()));
   }
 
@@ -439,7 +439,7 @@ public final class DirectoryVault extends OwnVault {
     private void replace(ObjectName name) throws IOException {
       channel.force(true);
       long replacedBytes = DirectoryVault.this.size(name);
-      Files.move(file, path(name), StandardCopyOption.ATOMIC_MOVE);
+      DurableFiles.renameWithoutSync(file, path(name));
       sync(Objects.requireNonNull(path(name).getParent()));
       capacity.remove(replacedBytes);
       capacity.add(size);

@@ -1,12 +1,12 @@
 package io.swarmdns.backup.vault;
 
+import io.swarmdns.system.DurableFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -87,7 +87,7 @@ final class ExclusiveRename {
         if (FileStatus.exists(name)) {
           return false;
         }
-        Files.move(file, name, StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.renameWithoutSync(file, name);
         return true;
       }
     }

@@ -2,6 +2,8 @@ package io.swarmdns.ctl.apply;
 
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.DeclaredSecret;
+import io.swarmdns.system.DurableFiles;
+import io.swarmdns.system.StagedFile;
 import io.swarmdns.system.TextFileDecoder;
 import io.swarmdns.system.TextFileDecoder.Comments;
 import java.io.IOException;
@@ -9,8 +11,6 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -78,15 +78,11 @@ public final class SecretsOption {
   void store(DeclaredSecret.Builder secret, String name) throws IOException {
     secret.setFile(URLEncoder.encode(name, StandardCharsets.UTF_8));
     if (directory != null) {
-      Files.createDirectories(
-          directory,
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-      var partial =
-          Files.createTempFile(directory, ".swarmctl", ".part"); // Only its owner can read it.
-      Files.move(
-          Files.writeString(partial, secret.getValue() + "\n"),
-          directory.resolve(secret.getFile()),
-          StandardCopyOption.ATOMIC_MOVE);
+      DurableFiles.createDirectories(directory, DurableFiles.OWNER_ONLY_DIRECTORY);
+      try (var staged = StagedFile.in(directory, DurableFiles.OWNER_ONLY_FILE)) {
+        Files.writeString(staged.path(), secret.getValue() + "\n");
+        staged.replace(directory.resolve(secret.getFile()));
+      }
     }
     secret.clearValue();
   }

@@ -7,10 +7,11 @@ import io.swarmdns.ctl.yaml.YamlSchema;
 import io.swarmdns.ctl.yaml.YamlWriter;
 import io.swarmdns.proto.Declarations;
 import io.swarmdns.proto.ExportSettingsReply;
+import io.swarmdns.system.DurableFiles;
+import io.swarmdns.system.StagedFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -97,12 +98,12 @@ public record SettingsDirectory(Path directory, SecretsOption secrets) {
             .computeIfAbsent(fileOf(key), _ -> new StringBuilder(header))
             .append('\n')
             .append(YamlWriter.compact(Map.of(key, value))));
-    var partial = Files.createDirectories(directory).resolve(".swarmctl-settings.part");
+    DurableFiles.createDirectories(directory);
     for (var text : texts.entrySet()) {
-      Files.move(
-          Files.writeString(partial, text.getValue()),
-          directory.resolve(text.getKey()),
-          StandardCopyOption.ATOMIC_MOVE);
+      try (var staged = StagedFile.in(directory)) {
+        Files.writeString(staged.path(), text.getValue());
+        staged.replace(directory.resolve(text.getKey()));
+      }
     }
   }
 }

@@ -16,10 +16,10 @@ import io.swarmdns.proto.PoolInfo;
 import io.swarmdns.proto.SteeringDefinitions;
 import io.swarmdns.proto.SteeringSetting;
 import io.swarmdns.proto.TargetSpec;
+import io.swarmdns.system.StagedFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -153,9 +153,10 @@ public record SteeringFiles(ApplySteeringRequest request, List<Change> changes) 
 
     var definitions = exported(session, zone -> zone.isEmpty() || zones.test(zone));
     if (!definitions.equals(SteeringDefinitions.getDefaultInstance())) {
-      var partial = directory.resolve("." + NAME + ".part");
-      Files.writeString(partial, YamlWriter.write(definitions));
-      Files.move(partial, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
+      try (var staged = StagedFile.in(directory)) {
+        Files.writeString(staged.path(), YamlWriter.write(definitions));
+        staged.replace(directory.resolve(NAME));
+      }
     }
   }
 

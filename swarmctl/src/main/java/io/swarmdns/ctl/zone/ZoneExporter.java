@@ -10,13 +10,14 @@ import io.swarmdns.proto.BatchItem;
 import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.TextPiece;
 import io.swarmdns.proto.TextProblem;
+import io.swarmdns.system.DurableFiles;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.StagedFile;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -45,16 +46,13 @@ public final class ZoneExporter {
     if (directory == null || !Files.isDirectory(directory)) {
       throw CommandFailure.failed("cannot write " + file + ": its directory does not exist");
     }
-    Path partial = Files.createTempFile(directory, ".swarmctl", ".part");
-    try {
+    try (var staged = StagedFile.in(directory, DurableFiles.OWNER_ONLY_FILE)) {
       List<TextProblem> remarks;
-      try (BufferedWriter out = Files.newBufferedWriter(partial)) {
+      try (BufferedWriter out = Files.newBufferedWriter(staged.path())) {
         remarks = write(cluster, request, out);
       }
-      Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+      staged.replace(file);
       return remarks;
-    } finally {
-      Files.deleteIfExists(partial);
     }
   }
 
@@ -65,12 +63,10 @@ public final class ZoneExporter {
     if (Files.exists(directory) && !Files.isDirectory(directory)) {
       throw CommandFailure.failed(directory + " is not a directory");
     }
-    Path partial = Files.createTempFile(Files.createDirectories(directory), ".swarmctl", ".part");
-    // Delete the temporary file and reuse only its unique name, so that the exported files get the
-    // default permissions instead of 0600.
-    Files.delete(partial);
+    DurableFiles.createDirectories(directory);
     var report = new BulkReport(session);
-    try {
+    var written = new ArrayList<Path>();
+    try (var staged = StagedFile.in(directory)) {
       BatchRunner.run(
           session,
           "written",
@@ -81,7 +77,7 @@ public final class ZoneExporter {
               report.add(
                   request.getOrigin(),
                   () -> {
-                    try (var out = Files.newBufferedWriter(partial)) {
+                    try (var out = Files.newBufferedWriter(staged.path())) {
                       if (result.isEmpty()) {
                         session.warn(write(session.cluster(), request, out), "");
                       } else {
@@ -91,13 +87,15 @@ public final class ZoneExporter {
                         }
                       }
                     }
-                    rename(
-                        partial, directory.resolve(ZoneFileArguments.nameFor(request.getOrigin())));
+                    var file = directory.resolve(ZoneFileArguments.nameFor(request.getOrigin()));
+                    rename(staged.path(), file);
+                    written.add(file);
                     return BulkReport.ZoneResult.DONE;
                   }));
-    } finally {
-      Files.deleteIfExists(partial);
     }
+    // Two syncs for each zone in turn would take longer than the export itself.
+    DurableFiles.syncAll(written);
+    DurableFiles.syncDirectory(directory);
     return report.finish("written to " + directory);
   }
 
@@ -106,7 +104,7 @@ public final class ZoneExporter {
   /// directory with the same name.
   private static void rename(Path partial, Path file) {
     try {
-      Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+      DurableFiles.renameWithoutSync(partial, file);
     } catch (IOException e) {
       throw CommandFailure.failed(ExceptionText.of(e));
     }

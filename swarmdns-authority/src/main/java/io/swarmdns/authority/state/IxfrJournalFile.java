@@ -3,6 +3,7 @@ package io.swarmdns.authority.state;
 import io.swarmdns.raft.log.LogSnapshot;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.ProblemMarkers;
+import io.swarmdns.system.StagedFile;
 import io.swarmdns.zone.name.ZoneId;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -13,7 +14,6 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,9 +59,15 @@ record IxfrJournalFile(Path path) {
   }
 
   void write(Map<ZoneId, List<byte[]>> steps) throws IOException {
-    var next = path.resolveSibling(path.getFileName() + ".new");
-    var checked =
-        new CheckedOutputStream(new BufferedOutputStream(Files.newOutputStream(next)), new CRC32());
+    try (var staged = new StagedFile(path.resolveSibling(path.getFileName() + ".new"))) {
+      encode(steps, Files.newOutputStream(staged.path()));
+      staged.replace(path);
+    }
+  }
+
+  private static void encode(Map<ZoneId, List<byte[]>> steps, OutputStream file)
+      throws IOException {
+    var checked = new CheckedOutputStream(new BufferedOutputStream(file), new CRC32());
     try (var out = new DataOutputStream(checked)) {
       out.writeInt(FORMAT);
       out.writeInt(steps.size());
@@ -74,7 +80,6 @@ record IxfrJournalFile(Path path) {
       }
       out.writeLong(checked.getChecksum().getValue());
     }
-    Files.move(next, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
   private static void writeBytes(DataOutputStream out, byte[] bytes) throws IOException {

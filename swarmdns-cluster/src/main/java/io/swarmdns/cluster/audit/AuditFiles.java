@@ -1,6 +1,7 @@
 package io.swarmdns.cluster.audit;
 
 import io.swarmdns.proto.AuditEntry;
+import io.swarmdns.system.DurableFiles;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -106,6 +107,13 @@ public final class AuditFiles {
     write(tail == null ? open() : tail, entries);
   }
 
+  /// Syncs the restored entries to disk.
+  public void sync() throws IOException {
+    if (tail != null) {
+      DurableFiles.syncTree(directory);
+    }
+  }
+
   private void write(Tail end, List<AuditEntry> changes) throws IOException {
     var last = end;
     var first = changes.getFirst();
@@ -141,7 +149,7 @@ public final class AuditFiles {
 
   /// Finds the last valid entry, and truncates the newest file at the end of that entry.
   private Tail open() throws IOException {
-    Files.createDirectories(directory);
+    DurableFiles.createDirectories(directory);
     var files = files();
     if (files.isEmpty()) {
       return new Tail(0, 0, -1, -1);

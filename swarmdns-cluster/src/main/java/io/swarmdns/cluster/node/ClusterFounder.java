@@ -7,6 +7,7 @@ import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.cluster.storage.ClusterOptions;
 import io.swarmdns.cluster.storage.IncarnationFile;
 import io.swarmdns.cluster.storage.LogLocation;
+import io.swarmdns.cluster.storage.SetupFiles;
 import io.swarmdns.peer.identity.AdminIdentityPem;
 import io.swarmdns.peer.identity.Admission;
 import io.swarmdns.peer.identity.CertifiedKey;
@@ -23,10 +24,10 @@ import io.swarmdns.raft.log.LogMember;
 import io.swarmdns.raft.log.LogMember.Vote;
 import io.swarmdns.raft.log.LogSnapshot;
 import io.swarmdns.raft.ratis.LogSeeder;
+import io.swarmdns.system.DurableFiles;
 import io.swarmdns.system.pki.Pkcs10Request;
 import io.swarmdns.zone.name.NameHash;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.InstantSource;
@@ -35,7 +36,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Founds a cluster by creating its CA and the identities of its first node and first
-/// administrator.
+/// administrator. Each method can be repeated after an interruption ([SetupFiles]).
 public final class ClusterFounder {
   private static final String ADMIN = "admin";
 
@@ -65,16 +66,17 @@ public final class ClusterFounder {
       Optional<InitialState> state)
       throws IOException, GeneralSecurityException {
     files.requireNotMember();
-    requireAbsent(rootKey, adminIdentity);
+    files.setup().clearOutputs(rootKey, adminIdentity);
     var founding = ClusterCa.found(InstantSource.system());
     var authority = founding.authority();
-    // create the log before the identity, so that an interrupted call can be repeated
+    // The identity comes last, because it makes the node a member.
     if (state.isPresent()) {
       createInitialLog(files, authority, node, state.get());
     }
-    IdentityDirectory.writeRootKey(rootKey, founding.rootKey());
-    var admin = writeAdministrator(adminIdentity, authority);
+    files.setup().writeOutput(rootKey, IdentityDirectory.encodeRootKey(founding.rootKey()));
+    var admin = writeAdministrator(files.setup(), adminIdentity, authority);
     PrivateFiles.makeDirectory(files.identity().path());
+    DurableFiles.delete(files.rootKey()); // left by an interrupted foundStandalone
     PrivateFiles.write(
         files.firstAdmin(),
         admin.subject().name()
@@ -95,8 +97,8 @@ public final class ClusterFounder {
       throws IOException, GeneralSecurityException {
     var founding = ClusterCa.found(InstantSource.system());
     PrivateFiles.makeDirectory(files.identity().path());
-    Files.deleteIfExists(files.rootKey()); // left by an interrupted attempt
-    IdentityDirectory.writeRootKey(files.rootKey(), founding.rootKey());
+    DurableFiles.delete(files.firstAdmin()); // left by an interrupted call of found
+    PrivateFiles.write(files.rootKey(), IdentityDirectory.encodeRootKey(founding.rootKey()));
     writeNode(files, founding.authority(), node);
   }
 
@@ -111,8 +113,7 @@ public final class ClusterFounder {
   }
 
   /// Founds a cluster that accepts no change until the other founders have joined. The node starts
-  /// as a standalone node, so that this condition is in its log before any port is open. An
-  /// interrupted call can be repeated.
+  /// as a standalone node, so that this condition is in its log before any port is open.
   ///
   /// @param awaitedFounders see [Settings#awaitedFounders]
   /// @return the cluster's ID
@@ -137,7 +138,7 @@ public final class ClusterFounder {
       Path adminIdentity,
       int awaitedFounders)
       throws IOException, GeneralSecurityException {
-    requireAbsent(rootKey, adminIdentity);
+    files.setup().clearOutputs(rootKey, adminIdentity);
     // A standalone node renews no certificates, however long it runs.
     var identity =
         files
@@ -147,7 +148,7 @@ public final class ClusterFounder {
                 ClusterCa.ISSUER_VALIDITY,
                 InstantSource.system());
     var authority = identity.authority(InstantSource.system()).orElseThrow();
-    var admin = writeAdministrator(adminIdentity, authority);
+    var admin = writeAdministrator(files.setup(), adminIdentity, authority);
     try (var log = new StandaloneLog(files, options, NameHash.random())) {
       log.writeSetting(
           "swarmdnsd init",
@@ -157,8 +158,8 @@ public final class ClusterFounder {
       }
     }
     ClusterRecovery.updateAddress(files, options);
-    IdentityDirectory.writeRootKey(rootKey, IdentityDirectory.readRootKey(files.rootKey()));
-    Files.delete(files.rootKey());
+    files.setup().writeOutput(rootKey, PrivateFiles.read(files.rootKey()));
+    DurableFiles.delete(files.rootKey());
     return authority.cluster();
   }
 
@@ -174,21 +175,13 @@ public final class ClusterFounder {
         .build();
   }
 
-  private static void requireAbsent(Path... files) throws IOException {
-    for (var file : files) {
-      if (Files.exists(file)) {
-        throw new IOException(file + " already exists; move it away and try again");
-      }
-    }
-  }
-
-  private static CertifiedKey writeAdministrator(Path file, ClusterCa authority)
+  private static CertifiedKey writeAdministrator(SetupFiles setup, Path file, ClusterCa authority)
       throws IOException, GeneralSecurityException {
     var key = Pkcs10Request.newKeys();
     var chain =
         authority.certify(
             subject(authority, CertifiedSubject.Kind.ADMIN, ADMIN), Pkcs10Request.of(key));
-    AdminIdentityPem.write(file, key.getPrivate(), chain);
+    setup.writeOutput(file, AdminIdentityPem.encode(key.getPrivate(), chain));
     return CertifiedKey.of(chain.getFirst());
   }
 

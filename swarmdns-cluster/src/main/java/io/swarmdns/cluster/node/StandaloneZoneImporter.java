@@ -4,13 +4,13 @@ import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.submit.ZoneAdoption;
 import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.proto.Refused;
+import io.swarmdns.system.DurableFiles;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.TaskMonitor;
 import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.store.Zone;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -93,7 +93,7 @@ public final class StandaloneZoneImporter {
     Path away =
         standaloneFiles.dataDirectory().resolveSibling("before-" + context.clock().millis());
     try {
-      Files.move(standaloneFiles.dataDirectory(), away);
+      DurableFiles.rename(standaloneFiles.dataDirectory(), away);
       LOG.info(
           "moved this node's former standalone data to {}; the data is no longer needed", away);
     } catch (IOException e) {

@@ -16,8 +16,8 @@ import io.swarmdns.proto.StandingRequest;
 import io.swarmdns.raft.log.LogMember;
 import io.swarmdns.raft.ratis.LogLostException;
 import io.swarmdns.raft.ratis.RatisRecovery;
+import io.swarmdns.system.DurableFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
@@ -71,7 +71,7 @@ record RecoveryRecorder(ClusterFiles files, Identity identity) {
   /// Allows the node to start again, and returns the lost voters.
   List<String> complete() throws IOException {
     var file = new RecoveryFile(files);
-    Files.deleteIfExists(files.rejoinRequest());
+    DurableFiles.delete(files.rejoinRequest());
     file.write(file.state().toBuilder().clearIncomplete());
     return file.last().getLostVotersList();
   }

@@ -17,19 +17,22 @@ import io.swarmdns.proto.PlacedGroup;
 import io.swarmdns.raft.log.EntryFailedException;
 import io.swarmdns.raft.log.LogMember;
 import io.swarmdns.raft.log.LogMember.Vote;
+import io.swarmdns.raft.log.LogSnapshot;
 import io.swarmdns.raft.log.LogStatus;
 import io.swarmdns.raft.ratis.LogCut;
 import io.swarmdns.raft.ratis.LogSeeder;
 import io.swarmdns.raft.ratis.RatisRecovery;
-import io.swarmdns.system.FileTrees;
+import io.swarmdns.system.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +48,9 @@ public final class GroupRecovery {
 
   /// The name of the marker file with which `swarmdnsd recover` requests the recovery of a group.
   private static final String REQUEST = "recover";
+
+  /// The prefix of the directory in which a recovered log is prepared.
+  private static final String PARTIAL = "partial";
 
   private GroupRecovery() {}
 
@@ -72,6 +78,11 @@ public final class GroupRecovery {
     }
   }
 
+  /// Returns whether this node created the entry in the directory of groups.
+  static boolean isOwn(Path entry) {
+    return parse(entry).isPresent() || entry.getFileName().toString().matches(PARTIAL + "[0-9]+");
+  }
+
   static Optional<Copy> parse(Path directory) {
     var name = DIRECTORY_NAME.matcher(directory.getFileName().toString());
     return name.matches()
@@ -95,7 +106,7 @@ public final class GroupRecovery {
     PrivateFiles.makeDirectory(files.fencedGroups());
     var target = files.fencedGroups().resolve(copy.directory.getFileName());
     ClusterFiles.vacate(target);
-    Files.move(copy.directory, target);
+    DurableFiles.rename(copy.directory, target);
     LOG.warn(
         "placement group {} {}. This node's copy of the old log was moved to"
             + " {}; delete the copy once you have verified that no changes are missing",
@@ -115,11 +126,7 @@ public final class GroupRecovery {
       return;
     }
     int source = placed.getRecovery().getSourceFounding();
-    var directory = place.directory().getParent();
-    // After a crash the directory is either complete or absent.
-    var groups = context.files().groups();
-    FileTrees.createDurably(groups);
-    var partial = Files.createTempDirectory(groups, "partial");
+
     var serials = new RecoverySerials(context.settings().get(), context.shared().clock().instant());
     long seedIndex = Lineages.recoveredLogIndex(placed.getFounding());
     try (var offline = new OfflineGroupState()) {
@@ -133,22 +140,44 @@ public final class GroupRecovery {
         raiseSerials(offline.state(), serials);
       }
       serials.marker().ifPresent(entry -> offline.state().apply(LogSeeder.TERM, seedIndex, entry));
-      var log = partial.resolve(place.directory().getFileName());
-      int incarnation =
-          new IncarnationFile(
-                  partial.resolve(place.incarnationFile().getFileName()), log, place.id())
-              .next(context.admission().predecessors());
-      var self =
-          new LogMember(
-              PeerIds.of(node, incarnation), context.options().host(), place.port(), Vote.VOTER);
-      LogSeeder.seed(log, place.id(), self, offline.state().snapshotWithoutUploads(), seedIndex);
+      seed(
+          place,
+          context.admission().predecessors(),
+          incarnation ->
+              new LogMember(
+                  PeerIds.of(node, incarnation),
+                  context.options().host(),
+                  place.port(),
+                  Vote.VOTER),
+          offline.state().snapshotWithoutUploads());
       LOG.warn(
           "recovered placement group {} with {} zones",
           place.group(),
           offline.store().current().size());
     }
-    Files.move(partial, directory, StandardCopyOption.ATOMIC_MOVE);
-    FileTrees.sync(groups);
+  }
+
+  /// Creates the directory of a recovered group, which is either complete or absent after a crash.
+  ///
+  /// @param self returns this node as a member with the given incarnation
+  static void seed(
+      LogLocation place, int predecessors, IntFunction<LogMember> self, LogSnapshot state)
+      throws IOException {
+    var directory = Objects.requireNonNull(place.directory().getParent());
+    var groups = Objects.requireNonNull(directory.getParent());
+    DurableFiles.createDirectories(groups);
+    var partial = Files.createTempDirectory(groups, PARTIAL);
+    var log = partial.resolve(place.directory().getFileName());
+    int incarnation =
+        new IncarnationFile(partial.resolve(place.incarnationFile().getFileName()), log, place.id())
+            .next(predecessors);
+    LogSeeder.seed(
+        log,
+        place.id(),
+        self.apply(incarnation),
+        state,
+        Lineages.recoveredLogIndex(place.founding()));
+    DurableFiles.rename(partial, directory, StandardCopyOption.ATOMIC_MOVE);
   }
 
   private static void replay(
@@ -199,7 +228,7 @@ public final class GroupRecovery {
       throws IOException, InterruptedException {
     // After a defect, only the operator may decide to drop entries.
     if (log.hasLeaderContact() || !quorum.halted().isEmpty()) {
-      Files.deleteIfExists(directory.resolve(REQUEST));
+      DurableFiles.delete(directory.resolve(REQUEST));
       return true;
     }
     if (!quorum.isLeaderless() || quorum.hasMajorityWithout("")) {

@@ -30,7 +30,7 @@ import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.raft.log.WriteDelay;
 import io.swarmdns.raft.ratis.LogSeeder;
 import io.swarmdns.raft.ratis.SharedHeartbeats;
-import io.swarmdns.system.FileTrees;
+import io.swarmdns.system.DurableFiles;
 import io.swarmdns.system.TaskFailure;
 import io.swarmdns.zone.store.Freshness;
 import io.swarmdns.zone.store.SerialArithmetic;
@@ -158,7 +158,7 @@ public final class LocalGroup implements AutoCloseable {
   ///
   /// @param retiredIncarnation the highest incarnation of earlier assignments, or 0
   public void open(int retiredIncarnation) throws IOException {
-    FileTrees.createDurably(Objects.requireNonNull(location.incarnationFile().getParent()));
+    DurableFiles.createDirectories(Objects.requireNonNull(location.incarnationFile().getParent()));
     if (context.cachesImages()) {
       group.state().setImageDirectory(location.directory().resolveSibling("images"));
     }

@@ -427,7 +427,8 @@ public final class LocalGroups implements LocalCopies, AutoCloseable {
             .map(entry -> context.files().group(entry.getKey(), entry.getValue().getFounding()))
             .toList();
     try (var groups = Files.list(directory)) {
-      for (var group : groups.filter(path -> !kept.contains(path)).toList()) {
+      for (var group :
+          groups.filter(path -> GroupRecovery.isOwn(path) && !kept.contains(path)).toList()) {
         removeFiles(group, "is no longer assigned to this node");
       }
     } catch (IOException e) {

@@ -10,6 +10,7 @@ import io.swarmdns.proto.LogEntry;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.raft.ratis.LogCut;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.StagedFile;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.DerivedData;
@@ -25,8 +26,6 @@ import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -66,15 +65,8 @@ public final class LostChangesReport implements CommittedChanges.EntrySink {
   static void export(Path directory, int group, GroupState state, ZoneStore store, Source source)
       throws IOException {
     PrivateFiles.makeDirectory(directory);
-    var partial = directory.resolve("group-" + group + ".partial");
-    int changes;
-    try (var out =
-        Files.newBufferedWriter(
-            partial,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.TRUNCATE_EXISTING,
-            StandardOpenOption.WRITE,
-            StandardOpenOption.DSYNC)) {
+    try (var staged = new StagedFile(directory.resolve("group-" + group + ".partial"));
+        var out = Files.newBufferedWriter(staged.path())) {
       var report = new LostChangesReport(state, store, out);
       report.comment(
           "Changes in placement group "
@@ -84,15 +76,16 @@ public final class LostChangesReport implements CommittedChanges.EntrySink {
           "A line with - shows an RRset before the change, a line with + shows it afterwards.");
       source.read(report);
       report.wholeZones();
-      changes = report.changes;
+      if (report.changes > 0) {
+        out.flush();
+        var file = file(directory, group, state);
+        staged.replace(file);
+        LOG.error(
+            "the cluster has lost {} committed changes; they are listed in {}",
+            report.changes,
+            file);
+      }
     }
-    if (changes == 0) {
-      Files.delete(partial);
-      return;
-    }
-    var file = file(directory, group, state);
-    Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
-    LOG.error("the cluster has lost {} committed changes; they are listed in {}", changes, file);
   }
 
   /// Reports the entries that a cut drops.

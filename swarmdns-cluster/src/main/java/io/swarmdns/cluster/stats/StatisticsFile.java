@@ -2,20 +2,19 @@ package io.swarmdns.cluster.stats;
 
 import io.swarmdns.proto.Observation;
 import io.swarmdns.proto.StatisticsFrame;
+import io.swarmdns.system.DurableFiles;
+import io.swarmdns.system.StagedFile;
 import io.swarmdns.zone.usage.UsageKeys;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -77,28 +76,19 @@ public record StatisticsFile(Path path, LongSupplier reserveBytes) {
   void write(
       UsageKeys keys, long expectedBytes, Consumer<Consumer<StatisticsFrame.Builder>> content)
       throws IOException {
-    var temporary = sibling(".tmp");
-    Files.deleteIfExists(temporary);
-    try {
-      Files.createFile(
-          temporary,
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-      if (temporary.toFile().getUsableSpace() - expectedBytes < reserveBytes.getAsLong()) {
+    try (var staged = new StagedFile(sibling(".tmp"), DurableFiles.OWNER_ONLY_FILE)) {
+      if (staged.path().toFile().getUsableSpace() - expectedBytes < reserveBytes.getAsLong()) {
         throw new IOException("the disk is almost full");
       }
-      try (var file = new FileOutputStream(temporary.toFile());
-          var out = new DataOutputStream(new BufferedOutputStream(file))) {
+      try (var out =
+          new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(staged.path())))) {
         out.writeLong(MAGIC);
         out.writeLong(keys.seed());
         content.accept(frame -> writeFrame(out, keys, frame.build().toByteArray()));
-        out.flush();
-        file.getFD().sync();
       }
-      Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);
+      staged.replace(path);
     } catch (UncheckedIOException e) {
       throw e.getCause();
-    } finally {
-      Files.deleteIfExists(temporary);
     }
   }
 

@@ -3,7 +3,9 @@ package io.swarmdns.cluster.storage;
 import io.swarmdns.peer.enrolment.BootstrapPlan;
 import io.swarmdns.peer.identity.IdentityDirectory;
 import io.swarmdns.peer.identity.IdentityException;
+import io.swarmdns.peer.identity.PrivateFiles;
 import io.swarmdns.proto.RecoveryRecord;
+import io.swarmdns.system.DurableFiles;
 import io.swarmdns.system.FileTrees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The files in a node's data directory that hold the node's identity, logs and other cluster
 /// state.
@@ -36,10 +39,14 @@ public record ClusterFiles(Path dataDirectory) {
       throw new IdentityException(
           "this machine is already a node of a cluster: "
               + identity().path()
-              + " exists. To abandon that cluster and this copy of its zones, stop the node, and move away "
+              + " exists. If the node is not running, start it. To abandon that cluster and this copy of its zones, stop the node, and move away "
               + dataDirectory()
               + " and any swarm-root.key and admin.pem beside it");
     }
+  }
+
+  public SetupFiles setup() {
+    return new SetupFiles(this);
   }
 
   /// Returns whether the node has an identity. A standalone node creates its identity when it first
@@ -82,8 +89,12 @@ public record ClusterFiles(Path dataDirectory) {
 
   /// Moves the log and identity of a standalone node to [#standaloneFiles], so that the node can
   /// join another cluster.
-  public void moveStandaloneFiles() throws IOException {
-    moveMembership(standaloneFiles().dataDirectory());
+  void moveStandaloneFiles() throws IOException {
+    var aside = standaloneFiles().dataDirectory();
+    if (membership().stream().anyMatch(part -> Files.exists(aside.resolve(part.getFileName())))) {
+      vacate(aside); // These files are left from an earlier cluster.
+    }
+    moveMembership(aside);
   }
 
   /// Moves the log and identity of a removed node to the subdirectory `removed`, so that the node
@@ -113,7 +124,7 @@ public record ClusterFiles(Path dataDirectory) {
     for (int number = 1; Files.exists(directory); number++) {
       var target = directory.resolveSibling(directory.getFileName() + "-" + number);
       if (!Files.exists(target)) {
-        Files.move(directory, target);
+        DurableFiles.rename(directory, target);
       }
     }
   }
@@ -129,19 +140,24 @@ public record ClusterFiles(Path dataDirectory) {
   }
 
   private void moveMembership(Path aside) throws IOException {
-    Files.createDirectories(aside);
-    for (var part :
-        List.of(
+    DurableFiles.createDirectories(aside);
+    for (var part : membership()) {
+      DurableFiles.rename(part, aside.resolve(part.getFileName()));
+    }
+  }
+
+  /// Returns the existing files that belong to the node's identity. The identity comes last, so
+  /// that an interrupted move can be repeated.
+  private List<Path> membership() {
+    return Stream.of(
             log(),
             incarnation(),
             leaderContact(),
             groups(),
             retiredIncarnations(),
-            identity().path())) {
-      if (Files.exists(part)) { // the identity moves last, so an interrupted move can be repeated
-        Files.move(part, aside.resolve(part.getFileName()));
-      }
-    }
+            identity().path())
+        .filter(Files::exists)
+        .toList();
   }
 
   /// A marker file that exists until this node's zone files have been imported into the cluster.
@@ -152,7 +168,7 @@ public record ClusterFiles(Path dataDirectory) {
   /// Requests a one-time import of this node's zone files into the cluster, because the node served
   /// these zones while it was standalone.
   public void requestZoneImport() throws IOException {
-    Files.writeString(zoneImportMarker(), "");
+    PrivateFiles.write(zoneImportMarker(), "");
   }
 
   /// Returns whether the node has a log, and so may have zones or settings in addition to its zone
@@ -220,7 +236,7 @@ public record ClusterFiles(Path dataDirectory) {
   /// Stores the address that was detected when the node became a member.
   public void saveAddress(String found) {
     try {
-      Files.writeString(address(), found + "\n");
+      PrivateFiles.write(address(), found + "\n");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -1,6 +1,7 @@
 package io.swarmdns.peer.channel;
 
 import io.swarmdns.peer.identity.PrivateFiles;
+import io.swarmdns.system.DurableFiles;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.ProblemMarkers;
 import java.io.Closeable;
@@ -11,7 +12,6 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
@@ -119,7 +119,7 @@ final class OwnerSocket implements Closeable {
     var made = binder.bind(temporary);
     try {
       Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rw-------"));
-      Files.move(temporary, socket, StandardCopyOption.ATOMIC_MOVE);
+      DurableFiles.renameWithoutSync(temporary, socket);
     } catch (IOException e) {
       made.close();
       throw e;

@@ -69,15 +69,18 @@ public record EnrolmentClient(InstantSource clock) {
   /// address if a node is unreachable or cannot issue certificates. Blocks for up to 20 seconds per
   /// address.
   ///
+  /// @param pair the node's key pair; a redeemed token is accepted again only with the same pair
   /// @throws IdentityException if enrolment fails; the message has the reason for each address
   ///   tried
-  public Joined join(JoinToken token, String name) throws IdentityException {
+  public Joined join(JoinToken token, String name, KeyPair pair) throws IdentityException {
     var request = EnrolRequest.newBuilder().setTokenSecret(ByteString.copyFrom(token.secret()));
-    // All attempts use the same key pair, because a redeemed token is accepted again only with the
-    // same key.
-    KeyPair pair = Pkcs10Request.newKeys();
     return join(
         token.fingerprint(), token.addresses(), signed(request, name, pair), pair, stub -> stub);
+  }
+
+  /// Enrols with a join token and a new key pair.
+  public Joined join(JoinToken token, String name) throws IdentityException {
+    return join(token, name, Pkcs10Request.newKeys());
   }
 
   /// Enrols with the bootstrap secret instead of a token.

@@ -60,7 +60,7 @@ public interface EnrolmentHandler {
     OTHER_NAME("the join token was created for a different node name"),
     NAME_TAKEN(
         "the cluster already has a node with this name."
-            + " Choose another name, or remove that node"),
+            + " Choose another name, or remove that node with: swarmctl node remove NAME"),
     REVOKED_KEY(
         "this key belonged to a node that was removed from the cluster. Join with a new key"),
     NOT_AN_ISSUER("this node does not issue certificates. Join through a primary node"),

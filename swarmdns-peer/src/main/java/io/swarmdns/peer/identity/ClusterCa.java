@@ -69,7 +69,7 @@ public final class ClusterCa {
   /// The root key and the first issuing CA of a new cluster.
   ///
   /// @param rootKey the root's private key, which the operator must store offline; see
-  ///   [IdentityDirectory#writeRootKey]
+  ///   [IdentityDirectory#encodeRootKey]
   public record Founding(PrivateKey rootKey, ClusterCa authority) {}
 
   /// Creates the root certificate and the first issuing CA of a new cluster.

@@ -4,7 +4,6 @@ import com.google.protobuf.TextFormat;
 import io.swarmdns.proto.RecoveryState;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -157,22 +156,12 @@ public final class IdentityDirectory {
     Files.deleteIfExists(issuerFile());
   }
 
-  /// Writes the root's private key to a new file, which the operator must store offline.
-  ///
-  /// @throws IdentityException if the file already exists
-  public static void writeRootKey(Path file, PrivateKey rootKey) throws IOException {
-    try {
-      PrivateFiles.create(file, Pem.key(rootKey));
-    } catch (FileAlreadyExistsException e) {
-      throw new IdentityException(
-          "cannot write the root key: "
-              + file
-              + " already exists; move that file, or specify another path",
-          e);
-    }
+  /// Returns the content of the root key's file, which the operator must store offline.
+  public static String encodeRootKey(PrivateKey rootKey) {
+    return Pem.key(rootKey);
   }
 
-  /// Reads a root key that [#writeRootKey] wrote. Removable media have no permissions to check.
+  /// Reads the root key's file. Removable media have no permissions to check.
   public static PrivateKey readRootKey(Path file) throws IOException {
     try {
       return Pem.readKey(PrivateFiles.read(file.toRealPath()));

@@ -1,19 +1,15 @@
 package io.swarmdns.peer.identity;
 
-import io.swarmdns.system.FileTrees;
+import io.swarmdns.system.DurableFiles;
 import io.swarmdns.system.ShellCommand;
+import io.swarmdns.system.StagedFile;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.EnumSet;
@@ -23,12 +19,10 @@ import java.util.Set;
 /// synced to disk before a method returns.
 public final class PrivateFiles {
   private static final int SIZE_MAX_BYTES = 64 * 1024;
-  private static final Set<PosixFilePermission> OWNER_FILE =
-      PosixFilePermissions.fromString("rw-------");
+
   private static final Set<PosixFilePermission> OWNER_DIRECTORY =
       PosixFilePermissions.fromString("rwx------");
-  private static final FileAttribute<Set<PosixFilePermission>> FILE =
-      PosixFilePermissions.asFileAttribute(OWNER_FILE);
+
   private static final Set<PosixFilePermission> OTHERS =
       EnumSet.complementOf(EnumSet.copyOf(OWNER_DIRECTORY));
 
@@ -36,44 +30,25 @@ public final class PrivateFiles {
 
   /// Creates an owner-only directory, or restricts an existing directory to its owner.
   public static void makeDirectory(Path directory) throws IOException {
-    Files.createDirectories(directory, PosixFilePermissions.asFileAttribute(OWNER_DIRECTORY));
+    DurableFiles.createDirectories(directory, DurableFiles.OWNER_ONLY_DIRECTORY);
     Files.setPosixFilePermissions(directory, OWNER_DIRECTORY);
   }
 
-  /// Replaces a file atomically: writes and syncs a temporary file, renames it, and syncs the
-  /// directory. Synchronized because concurrent writers of one file would share the temporary file.
+  /// Replaces a file. Synchronized because concurrent writers of one file would share the temporary
+  /// file.
   public static synchronized void write(Path file, String text) throws IOException {
-    Path temporary = file.resolveSibling(file.getFileName() + ".new");
-    Files.deleteIfExists(temporary);
-    writeNew(temporary, text);
-    Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-    syncDirectory(file);
+    DurableFiles.write(
+        file, text.getBytes(StandardCharsets.US_ASCII), DurableFiles.OWNER_ONLY_FILE);
   }
 
   /// Creates a new file.
   ///
   /// @throws FileAlreadyExistsException if the file exists; it is never overwritten
   public static void create(Path file, String text) throws IOException {
-    writeNew(file, text);
-    syncDirectory(file);
-  }
-
-  private static void writeNew(Path file, String text) throws IOException {
-    Set<StandardOpenOption> options =
-        Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-    try (FileChannel channel = FileChannel.open(file, options, FILE)) {
-      ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII));
-      while (bytes.hasRemaining()) {
-        channel.write(bytes);
-      }
-      channel.force(true);
-    }
-  }
-
-  private static void syncDirectory(Path file) throws IOException {
-    Path parent = file.toAbsolutePath().getParent();
-    if (parent != null) {
-      FileTrees.sync(parent);
+    var temporary = file.resolveSibling("." + file.getFileName() + ".part");
+    try (var staged = new StagedFile(temporary, DurableFiles.OWNER_ONLY_FILE)) {
+      Files.writeString(staged.path(), text, StandardCharsets.US_ASCII);
+      staged.create(file);
     }
   }
 

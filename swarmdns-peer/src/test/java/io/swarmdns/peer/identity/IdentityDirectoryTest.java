@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.proto.Role;
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -121,11 +122,10 @@ class IdentityDirectoryTest {
   @Test
   void theRootKeyIsWrittenOnceAndReadBack() throws IOException {
     Path file = temporary.resolve("root.key");
-    IdentityDirectory.writeRootKey(file, cluster.rootKey());
+    PrivateFiles.create(file, IdentityDirectory.encodeRootKey(cluster.rootKey()));
     assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
     assertEquals(cluster.rootKey(), IdentityDirectory.readRootKey(file));
-    assertThrows(
-        IdentityException.class, () -> IdentityDirectory.writeRootKey(file, cluster.rootKey()));
+    assertThrows(FileAlreadyExistsException.class, () -> PrivateFiles.create(file, ""));
     ClusterCa again =
         ClusterCa.withNewIssuer(
             IdentityDirectory.readRootKey(file),

@@ -1,5 +1,6 @@
 package io.swarmdns.raft.ratis;
 
+import io.swarmdns.system.DurableFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.util.Optional;
@@ -84,6 +85,11 @@ final class HardStateFile implements AutoCloseable {
       // Mode "rwd" syncs each write. FileChannel is avoided because a thread interrupt would close
       // the channel.
       file = new RandomAccessFile(directory.hardState().toFile(), "rwd");
+    }
+    if (written == null) {
+      // Ratis does not sync the directories that it creates for a joining node.
+      DurableFiles.syncDirectory(directory.storage());
+      DurableFiles.syncDirectory(directory.log());
     }
     file.seek(0);
     file.write(next.bytes());

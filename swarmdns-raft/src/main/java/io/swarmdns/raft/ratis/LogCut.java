@@ -1,8 +1,8 @@
 package io.swarmdns.raft.ratis;
 
 import io.swarmdns.raft.log.LogStateMachine;
+import io.swarmdns.system.DurableFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.UUID;
@@ -59,7 +59,7 @@ public final class LogCut {
     var copy = directory.copyAside();
     for (var segment : SegmentFile.all(directory.current()).reversed()) {
       if (segment.first() >= index) {
-        Files.delete(segment.path());
+        DurableFiles.delete(segment.path());
       } else {
         segment.truncateBefore(index);
         break;

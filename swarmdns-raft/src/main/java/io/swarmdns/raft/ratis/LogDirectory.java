@@ -1,5 +1,6 @@
 package io.swarmdns.raft.ratis;
 
+import io.swarmdns.system.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,7 +82,9 @@ record LogDirectory(Path root, UUID group) {
   ///
   /// @return the new location
   Path moveAside() throws IOException {
-    return Files.move(log(), nextAsidePath());
+    var target = nextAsidePath();
+    DurableFiles.rename(log(), target);
+    return target;
   }
 
   /// Copies the log's files to a new `lost-N` directory.
@@ -94,6 +97,7 @@ record LogDirectory(Path root, UUID group) {
         Files.copy(path, target.resolve(log().relativize(path).toString()));
       }
     }
+    DurableFiles.syncTree(target);
     return target;
   }
 

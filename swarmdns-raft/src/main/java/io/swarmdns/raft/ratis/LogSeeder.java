@@ -3,8 +3,8 @@ package io.swarmdns.raft.ratis;
 import io.swarmdns.raft.log.LogMember;
 import io.swarmdns.raft.log.LogSnapshot;
 import io.swarmdns.raft.log.LogStateMachine;
+import io.swarmdns.system.DurableFiles;
 import io.swarmdns.system.ExceptionText;
-import io.swarmdns.system.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,8 +73,8 @@ public final class LogSeeder {
     }
     var directory = new LogDirectory(root, group);
     var _ = new SnapshotStore(directory).write(TERM, index, state);
-    FileTrees.createDurably(directory.current());
-    MetaFile.replace(
+    DurableFiles.createDirectories(directory.current());
+    DurableFiles.write(
         directory.configuration(), RatisRecovery.entry(TERM, index + 1, self).toByteArray());
     MetaFile.write(directory.meta(), TERM);
   }

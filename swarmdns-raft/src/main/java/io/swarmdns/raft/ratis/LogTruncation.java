@@ -1,7 +1,7 @@
 package io.swarmdns.raft.ratis;
 
+import io.swarmdns.system.DurableFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -98,7 +98,7 @@ final class LogTruncation {
 
   private void apply() throws IOException {
     for (var file : dropped) {
-      Files.delete(file.path());
+      DurableFiles.delete(file.path());
     }
     if (cut != null) {
       cut.truncate(cutBytes);

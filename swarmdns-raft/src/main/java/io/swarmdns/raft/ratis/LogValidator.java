@@ -1,7 +1,7 @@
 package io.swarmdns.raft.ratis;
 
 import io.swarmdns.raft.log.LogMember;
-import io.swarmdns.system.FileTrees;
+import io.swarmdns.system.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -154,7 +154,7 @@ final class LogValidator {
   private void dropCoveredSegments(long covered) throws IOException {
     var files = SegmentFile.all(directory.current());
     for (var file : files) {
-      Files.delete(file.path());
+      DurableFiles.delete(file.path());
     }
     firstIndex = 0;
     if (!files.isEmpty()) {
@@ -226,7 +226,9 @@ final class LogValidator {
       }
     }
     if (isLast) {
-      file.sync();
+      // A killed process may have left unsynced entries, and the reopened log assumes that all its
+      // entries are durable.
+      DurableFiles.sync(file.path());
     }
     committedIndex = Math.max(committedIndex, content.committed());
     lastIndex = content.lastIndex();
@@ -270,7 +272,7 @@ final class LogValidator {
     var stored = readConfiguration(path).filter(this::matchesLog);
     if (stored.isEmpty()) {
       if (configuration.isPresent()) {
-        Files.move(
+        DurableFiles.rename(
             path,
             path.resolveSibling("damaged-" + path.getFileName()),
             StandardCopyOption.REPLACE_EXISTING);
@@ -333,7 +335,7 @@ final class LogValidator {
     } else {
       throw lost(directory.meta() + ", which stores this node's term and vote, is corrupt");
     }
-    FileTrees.createDurably(directory.current());
+    DurableFiles.createDirectories(directory.current());
     MetaFile.write(directory.meta(), repaired);
     repairs.add("rebuilt the term and vote file with term " + repaired.term());
   }

@@ -1,13 +1,11 @@
 package io.swarmdns.raft.ratis;
 
+import io.swarmdns.system.DurableFiles;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.Properties;
 
@@ -52,20 +50,9 @@ final class MetaFile {
   }
 
   static void write(Path path, Meta meta) throws IOException {
-    replace(
+    DurableFiles.write(
         path,
         ("term=" + meta.term() + "\nvotedFor=" + meta.votedFor() + "\n")
             .getBytes(StandardCharsets.ISO_8859_1));
-  }
-
-  /// Atomically replaces a small file, after syncing the new content to disk.
-  static void replace(Path path, byte[] bytes) throws IOException {
-    var temporary = path.resolveSibling(path.getFileName() + ".new");
-    Files.write(temporary, bytes);
-    try (var channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
-      channel.force(true);
-    }
-    Files.move(
-        temporary, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 }

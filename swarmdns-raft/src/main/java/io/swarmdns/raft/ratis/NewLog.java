@@ -1,5 +1,6 @@
 package io.swarmdns.raft.ratis;
 
+import io.swarmdns.system.DurableFiles;
 import io.swarmdns.system.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,7 +22,7 @@ final class NewLog {
     var directory = new LogDirectory(options.directory(), options.group());
     var staging = directory.temporary();
     FileTrees.delete(staging);
-    FileTrees.createDurably(directory.log());
+    DurableFiles.createDirectories(directory.log());
     Files.createDirectory(staging);
 
     // A standalone node holds no elections, so its log begins with the result of the first one.
@@ -33,14 +34,12 @@ final class NewLog {
         segment.sync();
       }
     }
-    MetaFile.replace(
+    DurableFiles.write(
         staging.resolve(directory.configuration().getFileName()), members.toByteArray());
     MetaFile.write(staging.resolve(directory.meta().getFileName()), last.getTerm());
-    MetaFile.replace(
+    DurableFiles.write(
         directory.hardState(), new HardState(options.peerId(), last.getTerm(), "", last).bytes());
 
-    FileTrees.sync(staging);
-    Files.move(staging, directory.current(), StandardCopyOption.ATOMIC_MOVE);
-    FileTrees.sync(directory.log());
+    DurableFiles.rename(staging, directory.current(), StandardCopyOption.ATOMIC_MOVE);
   }
 }

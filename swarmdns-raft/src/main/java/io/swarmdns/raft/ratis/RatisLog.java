@@ -13,8 +13,8 @@ import io.swarmdns.raft.log.NotLeaderException;
 import io.swarmdns.raft.log.ReplicatedLog;
 import io.swarmdns.raft.log.SavedSnapshot;
 import io.swarmdns.raft.log.WriteDelay;
+import io.swarmdns.system.DurableFiles;
 import io.swarmdns.system.ExceptionText;
-import io.swarmdns.system.FileTrees;
 import io.swarmdns.system.TaskFailure;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -57,7 +57,7 @@ public final class RatisLog implements ReplicatedLog {
     } else if (!directory.exists()) {
       throw new LogLostException(directory.log(), "it does not exist");
     }
-    FileTrees.createDurably(directory.storage());
+    DurableFiles.createDirectories(directory.storage());
     this.events = new LogEvents(options.peerId());
     this.leadership = new LeadershipTracker(events);
     try {

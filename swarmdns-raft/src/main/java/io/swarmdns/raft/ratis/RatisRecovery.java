@@ -2,6 +2,7 @@ package io.swarmdns.raft.ratis;
 
 import io.swarmdns.raft.log.LogMember;
 import io.swarmdns.raft.log.LogStateMachine;
+import io.swarmdns.system.DurableFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -133,7 +134,7 @@ public final class RatisRecovery {
       if (Files.exists(directory.log())) {
         directory.moveAside();
       }
-      Files.move(aside.get(), directory.log());
+      DurableFiles.rename(aside.get(), directory.log());
     }
     return directory;
   }
@@ -179,7 +180,7 @@ public final class RatisRecovery {
         found = new LogValidator(directory, new SnapshotStore(directory)).validateForRecovery();
       }
       long index = found.lastIndex() + 1;
-      MetaFile.replace(
+      DurableFiles.write(
           directory.configuration(), entry(found.lastTerm(), index, survivor).toByteArray());
       // If the term file is corrupt, start a new term in which this node has not voted.
       if (MetaFile.read(directory.meta()).isEmpty()) {

@@ -1,5 +1,6 @@
 package io.swarmdns.raft.ratis;
 
+import io.swarmdns.system.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -84,7 +85,7 @@ record SegmentFile(Path path, long first, OptionalLong last) implements Comparab
   }
 
   /// Parses a segment's file name. Returns empty for any other file.
-  private static Optional<SegmentFile> of(Path path) {
+  static Optional<SegmentFile> of(Path path) {
     String name = path.getFileName().toString();
     var closed = CLOSED.matcher(name);
     if (closed.matches()) {
@@ -216,14 +217,6 @@ record SegmentFile(Path path, long first, OptionalLong last) implements Comparab
     }
   }
 
-  /// Syncs the file to disk. This is needed before the log is reopened: a killed process may have
-  /// left unsynced entries, and the reopened log assumes that all its entries are durable.
-  void sync() throws IOException {
-    try (var channel = FileChannel.open(path, StandardOpenOption.WRITE)) {
-      channel.force(false);
-    }
-  }
-
   /// Truncates the file and syncs it.
   void truncate(long bytes) throws IOException {
     try (var channel = FileChannel.open(path, StandardOpenOption.WRITE)) {
@@ -256,17 +249,17 @@ record SegmentFile(Path path, long first, OptionalLong last) implements Comparab
     }
     var content = read();
     if (content.lastIndex() < first) {
-      Files.delete(path);
+      DurableFiles.delete(path);
     } else {
       truncate(content.end());
-      Files.move(path, path.resolveSibling(closedName(first, content.lastIndex())));
+      DurableFiles.rename(path, path.resolveSibling(closedName(first, content.lastIndex())));
     }
   }
 
   /// Renames a closed segment so that it becomes the open segment.
   void reopen() throws IOException {
     if (last.isPresent()) {
-      Files.move(path, path.resolveSibling(openName(first)));
+      DurableFiles.rename(path, path.resolveSibling(openName(first)));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.swarmdns.raft.ratis;
 
+import io.swarmdns.system.DurableFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -38,6 +39,8 @@ final class SegmentFileWriter implements AutoCloseable {
     syncedNext = first;
     path = directory.resolve(SegmentFile.openName(first));
     Files.deleteIfExists(path); // A leftover open segment without entries.
+    Files.createFile(path);
+    DurableFiles.syncDirectory(directory);
     file = new RandomAccessFile(path.toFile(), "rw");
     file.write(SegmentFile.HEADER);
     syncedEnd = file.getFilePointer();
@@ -92,7 +95,7 @@ final class SegmentFileWriter implements AutoCloseable {
     if (syncedNext == first) {
       Files.delete(path);
     } else {
-      Files.move(path, path.resolveSibling(SegmentFile.closedName(first, syncedNext - 1)));
+      DurableFiles.rename(path, path.resolveSibling(SegmentFile.closedName(first, syncedNext - 1)));
     }
   }
 }

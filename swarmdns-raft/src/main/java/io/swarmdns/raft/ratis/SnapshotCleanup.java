@@ -1,5 +1,6 @@
 package io.swarmdns.raft.ratis;
 
+import io.swarmdns.system.DurableFiles;
 import io.swarmdns.system.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,8 +14,8 @@ final class SnapshotCleanup {
   static void deleteLeftovers(LogDirectory directory) throws IOException {
     FileTrees.delete(directory.temporary());
     if (Files.isDirectory(directory.log())) {
-      // Ratis moves the old snapshots to sm.tmp* before it installs a new snapshot.
-      try (var paths = Files.newDirectoryStream(directory.log(), "sm.tmp*")) {
+      // Ratis moves the old snapshots to sm.tmpDATE-TIME before it installs a new snapshot.
+      try (var paths = Files.newDirectoryStream(directory.log(), "sm.tmp[0-9]*_[0-9][0-9][0-9]")) {
         for (var path : paths) {
           restoreOrDelete(path, directory.snapshots());
         }
@@ -26,7 +27,7 @@ final class SnapshotCleanup {
     if (Files.exists(snapshots)) {
       FileTrees.delete(old);
     } else {
-      Files.move(old, snapshots);
+      DurableFiles.rename(old, snapshots);
     }
   }
 }

@@ -2,9 +2,10 @@ package io.swarmdns.raft.ratis;
 
 import io.swarmdns.raft.log.LogSnapshot;
 import io.swarmdns.raft.log.SavedSnapshot;
+import io.swarmdns.system.DurableFiles;
 import io.swarmdns.system.ExceptionText;
-import io.swarmdns.system.FileTrees;
 import io.swarmdns.system.ProblemMarkers;
+import io.swarmdns.system.StagedFile;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,8 +50,7 @@ final class SnapshotStore implements StateMachineStorage {
   /// Copies the log and its snapshots, because a snapshot of another history will replace them.
   synchronized void copyLogAside() throws IOException {
     var copy = directory.copyAside();
-    syncTree(copy);
-    FileTrees.sync(directory.root());
+
     LOG.error(
         "the leader's snapshot lacks committed entries of this node; the log was copied to {}",
         copy);
@@ -117,7 +117,7 @@ final class SnapshotStore implements StateMachineStorage {
     LOG.error(
         "snapshot {} is unusable and will be renamed with the prefix 'damaged-': {}", path, why);
     try {
-      Files.move(
+      DurableFiles.rename(
           path,
           path.resolveSibling("damaged-" + path.getFileName()),
           StandardCopyOption.REPLACE_EXISTING);
@@ -129,21 +129,18 @@ final class SnapshotStore implements StateMachineStorage {
   /// Writes a snapshot and adds it to the store. It becomes the newest snapshot, unless a newer one
   /// has arrived from the leader in the meantime.
   SnapshotFile write(long term, long index, LogSnapshot content) throws IOException {
-    FileTrees.createDurably(directory.temporary());
+    DurableFiles.createDirectories(directory.temporary());
     var temporary = directory.temporary().resolve("writing-" + name(term, index));
-    try {
-      var written = SnapshotFile.write(temporary, term, index, content);
-      return add(written, temporary);
-    } finally {
-      Files.deleteIfExists(temporary);
+    try (var staged = new StagedFile(temporary)) {
+      return add(SnapshotFile.write(staged.path(), term, index, content), staged);
     }
   }
 
-  private synchronized SnapshotFile add(SnapshotFile written, Path temporary) throws IOException {
-    FileTrees.createDurably(directory.snapshots());
+  private synchronized SnapshotFile add(SnapshotFile written, StagedFile staged)
+      throws IOException {
+    DurableFiles.createDirectories(directory.snapshots());
     var path = directory.snapshots().resolve(name(written.term(), written.index()));
-    Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);
-    FileTrees.sync(directory.snapshots());
+    staged.replace(path);
     var files = new ArrayList<>(newestFirst);
     files.removeIf(file -> file.path().equals(path));
     files.add(written.at(path));
@@ -151,12 +148,14 @@ final class SnapshotStore implements StateMachineStorage {
     return written.at(path);
   }
 
-  /// Syncs the snapshots that Ratis has received. Each is in a temporary directory of its own.
+  /// Prepares the installation of the snapshots that Ratis has received. Each is in a temporary
+  /// directory of its own.
   void syncReceived() throws IOException {
-    FileTrees.createDurably(directory.temporary());
+    StrayFiles.clearSnapshots(directory);
+    DurableFiles.createDirectories(directory.temporary());
     try (var received = Files.newDirectoryStream(directory.temporary(), Files::isDirectory)) {
       for (var path : received) {
-        syncTree(path);
+        DurableFiles.syncTree(path);
       }
     }
   }
@@ -165,13 +164,7 @@ final class SnapshotStore implements StateMachineStorage {
   /// right after the renaming, without a callback in between. That is safe on file systems that
   /// persist directory operations in order, such as ext4 and XFS.
   void syncInstalled() throws IOException {
-    FileTrees.sync(directory.log());
-  }
-
-  private static void syncTree(Path root) throws IOException {
-    for (var path : FileTrees.bottomUp(root)) {
-      FileTrees.sync(path);
-    }
+    DurableFiles.syncDirectory(directory.log());
   }
 
   private synchronized void publish(List<SnapshotFile> files) {

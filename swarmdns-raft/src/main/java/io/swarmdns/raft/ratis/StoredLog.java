@@ -32,6 +32,7 @@ record StoredLog(
     var directory = new LogDirectory(options.directory(), options.group());
     var snapshots = new SnapshotStore(directory);
     SnapshotCleanup.deleteLeftovers(directory);
+    StrayFiles.clear(directory);
     if (mode != StartMode.EXISTING_LOG) {
       return new StoredLog(mode, directory, snapshots, LogValidator.Result.NONE, Optional.empty());
     }

@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -100,6 +101,56 @@ final class RatisDamageTest {
   private static long firstOf(Path path) {
     String name = path.getFileName().toString();
     return Long.parseLong(name.substring(name.lastIndexOf('_') + 1));
+  }
+
+  @Test
+  void strayFilesAreKeptAndDoNotStopTheLog() throws Exception {
+    cluster.start(1);
+    propose("n0", "one");
+    cluster.stop("n0");
+    var files = cluster.directory("n0");
+    var segment = openSegment("n0");
+    var moved =
+        List.of(
+            Files.copy(segment, Path.of(segment + ".bak")),
+            Files.createFile(Path.of(segment + ".empty")),
+            Files.copy(segment, files.current().resolve("log_0-99999999999999999999")),
+            Files.copy(
+                segment, Files.createDirectories(files.snapshots()).resolve("snapshot.1_1.bak")));
+    var ignored =
+        List.of(
+            Files.copy(segment, files.current().resolve("log_0-1.bak")),
+            Files.copy(segment, Path.of(segment + "~")),
+            Files.createDirectory(files.log().resolve("sm.tmp.bak")),
+            Files.createDirectory(Path.of(files.log() + ".bak")));
+    var stray = Files.createDirectory(files.root().resolve("stray"));
+    var earlier = Files.writeString(stray.resolve(segment.getFileName() + ".bak"), "earlier");
+
+    cluster.restart("n0");
+    cluster.leader();
+    propose("n0", "two");
+
+    assertEquals(List.of("one", "two"), cluster.machine("n0").texts());
+    assertFalse(cluster.log("n0").status().health() instanceof LogHealth.Repaired);
+    ignored.forEach(path -> assertTrue(Files.exists(path), path::toString));
+    moved.forEach(
+        path -> assertTrue(Files.exists(stray.resolve(path.getFileName())), path::toString));
+    assertEquals("earlier", Files.readString(earlier));
+    assertTrue(Files.exists(Path.of(earlier + "-1")));
+  }
+
+  @Test
+  void anotherLogInTheSameDirectoryIsNamed() throws Exception {
+    cluster.start(1);
+    cluster.stop("n0");
+    var files = cluster.directory("n0");
+    var other = files.storage().resolve(new UUID(1, 2).toString());
+    RatisCluster.copy(files.log(), other);
+
+    var failure = assertThrows(IOException.class, () -> cluster.restart("n0"));
+
+    assertFalse(failure instanceof LogLostException);
+    assertTrue(failure.toString().contains(other + " is the log of another"), failure::toString);
   }
 
   @Test

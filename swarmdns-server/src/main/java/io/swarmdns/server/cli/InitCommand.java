@@ -63,41 +63,51 @@ public final class InitCommand implements Callable<Integer> {
     var configuration = config.read();
     var data = configuration.node().dataDirectory();
     String node = name.orDefault(configuration);
-    new ClusterFiles(data).requireNotMember();
+    var files = new ClusterFiles(data);
+    var beside = data.toAbsolutePath().normalize();
+    var rootFile = rootKey != null ? rootKey : beside.resolveSibling("swarm-root.key");
+    var adminFile = adminIdentity != null ? adminIdentity : beside.resolveSibling("admin.pem");
+    boolean isRepetition = files.setup().isOutput(adminFile);
+    if (!isRepetition) {
+      files.requireNotMember();
+    }
     boolean wasStandalone = DataDirectory.wasUsed(data);
-    try (var service = SystemdService.pause(config, configuration, spec.commandLine().getOut());
-        var directory = DataDirectory.lockPrivate(data)) {
-      var files = new ClusterFiles(directory.path());
-      foundCluster(files, configuration, node, service);
-      if (wasStandalone) {
-        files.requestZoneImport();
+    var out = spec.commandLine().getOut();
+    try (var service = SystemdService.pause(config, configuration, out);
+        var directory = DataDirectory.lockForSetup(data)) {
+      boolean isFounded = isRepetition && files.isMember();
+      if (!isFounded) {
+        files.requireNotMember();
+        if (wasStandalone) {
+          files.requestZoneImport();
+        }
+        foundCluster(files, configuration, node, rootFile, adminFile);
       }
+      var self = files.identity().load().subject();
+      config.writeMemberMarker(self.name(), self.cluster(), data);
+      directory.finishSetup();
+      out.println(
+          "created cluster " + self.cluster() + " with this machine as node " + self.name());
+      out.println("  root key:       " + rootFile + "  (move it to a safe place off this machine)");
+      out.println("  administrator:  " + adminFile + "  (for swarmctl --identity)");
+      printAddress(new NodeOptions(configuration).cluster(files).host(), out);
+      out.println(service.nextStep() + "; then, to add each further machine:");
+      out.println("  swarmctl token create        (on this machine)");
+      out.println("  swarmdnsd join               (on the new machine; prompts for the token)");
     }
     return 0;
   }
 
-  private void foundCluster(
-      ClusterFiles files, Configuration configuration, String node, SystemdService service)
+  private static void foundCluster(
+      ClusterFiles files, Configuration configuration, String node, Path rootFile, Path adminFile)
       throws IOException, GeneralSecurityException {
-    var data = configuration.node().dataDirectory();
-    var beside = data.toAbsolutePath().normalize();
-    var rootFile = rootKey != null ? rootKey : beside.resolveSibling("swarm-root.key");
-    var adminFile = adminIdentity != null ? adminIdentity : beside.resolveSibling("admin.pem");
-    String cluster =
-        files.isStandalone() && files.hasIdentity()
-            ? ClusterFounder.convertStandalone(
-                files, new NodeOptions(configuration).cluster(files), rootFile, adminFile)
-            : ClusterFounder.found(files, node, rootFile, adminFile);
-    config.writeMemberMarker(node, cluster, data);
     LocalHostAddress.ofDefaultRoute().ifPresent(files::saveAddress);
-    var out = spec.commandLine().getOut();
-    out.println("created cluster " + cluster + " with this machine as node " + node);
-    out.println("  root key:       " + rootFile + "  (move it to a safe place off this machine)");
-    out.println("  administrator:  " + adminFile + "  (for swarmctl --identity)");
-    printAddress(new NodeOptions(configuration).cluster(files).host(), out);
-    out.println(service.nextStep() + "; then, to add each further machine:");
-    out.println("  swarmctl token create        (on this machine)");
-    out.println("  swarmdnsd join               (on the new machine; prompts for the token)");
+    if (files.isStandalone() && files.hasIdentity()) {
+      ClusterFounder.convertStandalone(
+          files, new NodeOptions(configuration).cluster(files), rootFile, adminFile);
+    } else {
+      ClusterFounder.found(files, node, rootFile, adminFile);
+    }
   }
 
   private static void printAddress(String address, PrintWriter out) {

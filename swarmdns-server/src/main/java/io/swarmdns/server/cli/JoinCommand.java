@@ -3,6 +3,8 @@ package io.swarmdns.server.cli;
 import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.peer.enrolment.EnrolmentClient;
 import io.swarmdns.peer.enrolment.JoinToken;
+import io.swarmdns.peer.identity.Admission;
+import io.swarmdns.peer.identity.ClusterId;
 import io.swarmdns.server.daemon.DataDirectory;
 import io.swarmdns.server.daemon.LocalHostAddress;
 import io.swarmdns.server.daemon.ServerVersion;
@@ -13,6 +15,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -75,22 +78,28 @@ public final class JoinCommand implements Callable<Integer> {
     var configuration = config.read();
     String node = name.orDefault(configuration);
     var data = configuration.node().dataDirectory();
-    new ClusterFiles(data).requireNotMember();
+    var files = new ClusterFiles(data);
+    if (!files.setup().exists()) {
+      files.requireNotMember();
+    }
     boolean wasStandalone = DataDirectory.wasUsed(data);
     var token = JoinToken.parse(token());
     try (var service = SystemdService.pause(config, configuration, spec.commandLine().getOut());
-        var directory = DataDirectory.lockPrivate(data)) {
-      var files = new ClusterFiles(directory.path());
-      files.requireNotMember();
-      var joined = new EnrolmentClient(InstantSource.system()).join(token, node);
-      files.moveStandaloneFiles();
-      joined.write(files.identity());
-      if (wasStandalone) {
-        files.requestZoneImport();
+        var directory = DataDirectory.lockForSetup(data)) {
+      if (!hasJoined(files, token, node)) {
+        files.requireNotMember();
+        var joined =
+            new EnrolmentClient(InstantSource.system())
+                .join(token, node, files.setup().joinKey(token));
+        if (wasStandalone) {
+          files.requestZoneImport();
+        }
+        LocalHostAddress.towards(token.addresses()).ifPresent(files::saveAddress);
+        files.setup().join(joined);
       }
-      LocalHostAddress.towards(token.addresses()).ifPresent(files::saveAddress);
-      String cluster = joined.identity().subject().cluster();
-      config.writeMemberMarker(node, cluster, directory.path());
+      String cluster = files.identity().load().subject().cluster();
+      config.writeMemberMarker(node, cluster, data);
+      directory.finishSetup();
       var out = spec.commandLine().getOut();
       out.println(
           "joined cluster "
@@ -98,10 +107,21 @@ public final class JoinCommand implements Callable<Integer> {
               + " as node "
               + node
               + ", with the role "
-              + joined.admission().role().name().toLowerCase(Locale.ROOT));
+              + Admission.read(files.identity().path()).role().name().toLowerCase(Locale.ROOT));
       out.println(service.nextStep());
     }
     return 0;
+  }
+
+  /// Returns whether an interrupted attempt has already stored the requested identity.
+  private static boolean hasJoined(ClusterFiles files, JoinToken token, String node)
+      throws IOException {
+    if (!files.isMember()) {
+      return false;
+    }
+    var identity = files.identity().load();
+    return identity.subject().name().equals(node)
+        && Arrays.equals(ClusterId.fingerprint(identity.root()), token.fingerprint());
   }
 
   private String token() throws IOException {

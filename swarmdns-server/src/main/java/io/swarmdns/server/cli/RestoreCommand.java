@@ -24,6 +24,7 @@ import io.swarmdns.server.daemon.LocalHostAddress;
 import io.swarmdns.server.daemon.NodeOptions;
 import io.swarmdns.server.daemon.ServerVersion;
 import io.swarmdns.server.log.Logging;
+import io.swarmdns.system.DurableFiles;
 import io.swarmdns.system.Plural;
 import io.swarmdns.system.TextFileDecoder;
 import io.swarmdns.system.TextFileDecoder.Comments;
@@ -204,13 +205,14 @@ public final class RestoreCommand implements Callable<Integer> {
     var clusterFiles = new ClusterFiles(data);
     clusterFiles.requireNotMember();
     try (var service = SystemdService.pause(config, configuration, out);
-        var _ = DataDirectory.lockPrivate(data)) {
+        var directory = DataDirectory.lockForSetup(data)) {
       restoreCluster(
           configuration,
           saved,
           data.resolveSibling("swarm-root.key"),
           data.resolveSibling("admin.pem"));
       LocalHostAddress.ofDefaultRoute().ifPresent(clusterFiles::saveAddress);
+      directory.finishSetup();
       out.println(service.nextStep());
     }
     return 0;
@@ -403,7 +405,9 @@ public final class RestoreCommand implements Callable<Integer> {
         newest.orElseThrow(() ->
             new IOException("the vaults contain no matching file backup of node " + sourceNode));
     try (var archive = FilePoints.open(vault, point, identity)) {
+      DurableFiles.createDirectories(directory);
       int count = FileRestorer.restore(archive, directory);
+      DurableFiles.syncTree(directory.toRealPath());
       out.printf(
           "restored %d files of node %s, as of %s, into %s%n",
           count, sourceNode, Instant.ofEpochMilli(point.getTimeMillis()), directory);

@@ -6,6 +6,7 @@ import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.config.ConfigurationException;
 import io.swarmdns.server.daemon.Bootstrap;
 import io.swarmdns.server.daemon.ConfigFileChecks;
+import io.swarmdns.server.daemon.InterruptedSetup;
 import io.swarmdns.server.daemon.Node;
 import io.swarmdns.server.daemon.ReusedVolume;
 import io.swarmdns.server.daemon.ServerVersion;
@@ -96,6 +97,7 @@ public final class RunCommand implements Callable<Integer> {
   private boolean bootstrap(Configuration configuration, Signals signals)
       throws IOException, InterruptedException {
     try {
+      InterruptedSetup.resume(configuration, config);
       ReusedVolume.prepare(configuration, config);
       var bootstrap = Bootstrap.ifNeeded(configuration, config);
       if (bootstrap.isPresent()) {

@@ -9,12 +9,13 @@ import io.swarmdns.server.daemon.ConfigFileChecks;
 import io.swarmdns.server.daemon.FailureText;
 import io.swarmdns.server.daemon.ServerVersion;
 import io.swarmdns.server.log.Logging;
+import io.swarmdns.system.DurableFiles;
+import io.swarmdns.system.StagedFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -107,7 +108,7 @@ public final class SetConfigCommand implements Callable<Integer> {
         throw new IOException(
             "the parent of " + directory + " does not exist; mount the backup storage first");
       }
-      Files.createDirectory(directory);
+      DurableFiles.createDirectories(directory);
       if (Files.exists(data)) {
         Files.setOwner(directory, Files.getOwner(data));
       }
@@ -123,14 +124,14 @@ public final class SetConfigCommand implements Callable<Integer> {
 
   /// Replaces the file atomically, and keeps its owner and permissions.
   private static void write(Path file, String text) throws IOException {
-    var next = Path.of(file + ".new");
-    try {
+    try (var staged = new StagedFile(Path.of(file + ".new"))) {
       Files.copy(
-          file, next, StandardCopyOption.COPY_ATTRIBUTES, StandardCopyOption.REPLACE_EXISTING);
-      Files.writeString(next, text, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.SYNC);
-      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
-    } finally {
-      Files.deleteIfExists(next);
+          file,
+          staged.path(),
+          StandardCopyOption.COPY_ATTRIBUTES,
+          StandardCopyOption.REPLACE_EXISTING);
+      Files.writeString(staged.path(), text);
+      staged.replace(file);
     }
   }
 }

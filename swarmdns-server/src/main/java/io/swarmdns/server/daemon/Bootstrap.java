@@ -145,7 +145,7 @@ public final class Bootstrap {
     LOG.info(
         "node {} is not a cluster member yet; probing the nodes in swarm.bootstrap.peers", name);
     boolean wasStandalone = DataDirectory.wasUsed(files.dataDirectory());
-    try (var _ = DataDirectory.lockPrivate(files.dataDirectory());
+    try (var directory = DataDirectory.lockForSetup(files.dataDirectory());
         var metrics =
             new Metrics(
                 List.of(new NodeMetrics(BuildInfo.version(), name, () -> NodeState.SETUP)));
@@ -158,8 +158,11 @@ public final class Bootstrap {
       var options = new NodeOptions(configuration).cluster(files);
       var control = options.binder().availableAddress(options.controlPort());
       try (var listener = new BootstrapListener(control, plan, self)) {
-        awaitCluster(listener);
+        if (!files.isMember()) { // Locking completes an interrupted join.
+          awaitCluster(listener);
+        }
       }
+      directory.finishSetup();
     }
   }
 
@@ -232,8 +235,7 @@ public final class Bootstrap {
     } catch (IOException e) {
       return Optional.of(FailureText.of(e));
     }
-    files.moveStandaloneFiles();
-    joined.write(files.identity());
+    files.setup().join(joined);
     LOG.info(
         "joined cluster {} with the role {}",
         joined.identity().subject().cluster(),

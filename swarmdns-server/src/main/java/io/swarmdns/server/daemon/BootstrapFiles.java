@@ -8,6 +8,7 @@ import io.swarmdns.backup.vault.OwnVault;
 import io.swarmdns.backup.vault.VaultPlace;
 import io.swarmdns.peer.identity.PrivateFiles;
 import io.swarmdns.server.config.Configuration;
+import io.swarmdns.system.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,21 +75,17 @@ final class BootstrapFiles {
     }
   }
 
-  /// Records that this node is creating a cluster. If an earlier attempt was interrupted, its root
-  /// key and administrator identity are deleted first. Deleting them is safe, because the cluster
-  /// of that attempt never ran.
+  /// Records that this node is creating a cluster.
   void beginFounding() throws IOException {
-    if (Files.exists(founding())) {
-      Files.deleteIfExists(rootKey());
-      Files.deleteIfExists(adminIdentity());
-    }
     PrivateFiles.write(founding(), "");
   }
 
-  /// Records that this node has created the cluster, by renaming the marker file `founding` to
+  /// Records that this node has created the cluster, by renaming any marker file `founding` to
   /// `founded`. The script `config/compose/node.sh` checks for `founded`.
   void endFounding() throws IOException {
-    Files.move(founding(), founded(), StandardCopyOption.ATOMIC_MOVE);
+    if (Files.exists(founding())) {
+      DurableFiles.rename(founding(), founded(), StandardCopyOption.ATOMIC_MOVE);
+    }
   }
 
   private Path founded() {

@@ -1,5 +1,8 @@
 package io.swarmdns.server.daemon;
 
+import io.swarmdns.cluster.storage.ClusterFiles;
+import io.swarmdns.peer.identity.PrivateFiles;
+import io.swarmdns.system.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -41,10 +44,11 @@ public final class DataDirectory implements AutoCloseable {
     return directory.resolve(IMAGE_FILE);
   }
 
-  /// Returns whether a node has run in this directory before. A node that only waited for bootstrap
-  /// does not count.
+  /// Returns whether a node has run in this directory before. Waiting for bootstrap and an
+  /// unfinished `init` or `join` do not count.
   public static boolean wasUsed(Path directory) {
     return Files.exists(directory.resolve(LOCK_FILE))
+        && !Files.exists(new ClusterFiles(directory).setup().unusedMarker())
         && !Files.exists(BootstrapFiles.directory(directory));
   }
 
@@ -66,19 +70,43 @@ public final class DataDirectory implements AutoCloseable {
     return new DataDirectory(directory, channel);
   }
 
-  /// Like [#lock], but also restricts an existing directory to its owner, because the directory
-  /// will hold private keys.
+  /// Locks the directory to found or join a cluster, and completes an interrupted join. Restricts
+  /// the directory to its owner, because it will hold private keys. Call [#finishSetup] at the end.
   ///
   /// @throws IOException if locking fails, or if the permissions cannot be changed because another
   ///   user owns the directory
-  public static DataDirectory lockPrivate(Path directory) throws IOException {
+  public static DataDirectory lockForSetup(Path directory) throws IOException {
+    var setup = new ClusterFiles(directory).setup();
+    if (!Files.exists(directory.resolve(LOCK_FILE))) {
+      create(directory);
+      PrivateFiles.makeDirectory(setup.directory());
+      PrivateFiles.write(setup.unusedMarker(), "");
+    }
     var locked = lock(directory);
+    try {
+      restrict(directory);
+      PrivateFiles.makeDirectory(setup.directory());
+      setup.completeJoin();
+      locked.chownToOwner(); // The node must be able to start if a command run as root is killed.
+      return locked;
+    } catch (IOException e) {
+      locked.close();
+      throw e;
+    }
+  }
+
+  /// Ends the setup of a node that has become a member.
+  public void finishSetup() throws IOException {
+    chownToOwner();
+    new ClusterFiles(directory).setup().finish();
+  }
+
+  private static void restrict(Path directory) throws IOException {
     try {
       Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString(OWNER_ONLY));
     } catch (UnsupportedOperationException _) {
-      return locked; // the file system has no POSIX permissions
+      // The file system has no POSIX permissions.
     } catch (IOException e) {
-      locked.close();
       throw new IOException(
           "the data directory "
               + directory
@@ -87,7 +115,6 @@ public final class DataDirectory implements AutoCloseable {
               + " node.data-directory to a new subdirectory, which the node then creates",
           e);
     }
-    return locked;
   }
 
   /// Creates the directory with access for the owner only. The permissions of an existing directory
@@ -95,10 +122,9 @@ public final class DataDirectory implements AutoCloseable {
   private static void create(Path directory) throws IOException {
     boolean isNew = !Files.exists(directory);
     if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-      var mode = PosixFilePermissions.fromString(OWNER_ONLY);
-      Files.createDirectories(directory, PosixFilePermissions.asFileAttribute(mode));
+      DurableFiles.createDirectories(directory, DurableFiles.OWNER_ONLY_DIRECTORY);
     } else {
-      Files.createDirectories(directory);
+      DurableFiles.createDirectories(directory);
     }
     var parent = directory.toAbsolutePath().getParent();
     if (isNew && parent != null) {
@@ -134,6 +160,11 @@ public final class DataDirectory implements AutoCloseable {
       if (!Files.getOwner(file, LinkOption.NOFOLLOW_LINKS).equals(owner.owner())) {
         Files.setAttribute(file, "posix:owner", owner.owner(), LinkOption.NOFOLLOW_LINKS);
         Files.setAttribute(file, "posix:group", owner.group(), LinkOption.NOFOLLOW_LINKS);
+        if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+          DurableFiles.sync(file);
+        } else if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
+          DurableFiles.syncDirectory(file);
+        }
       }
     } catch (FileSystemException | UnsupportedOperationException _) {
       // The file keeps its current owner.

@@ -1,7 +1,9 @@
 package io.swarmdns.server.daemon;
 
 import io.swarmdns.peer.identity.IdentityException;
+import io.swarmdns.system.DurableFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -22,14 +24,14 @@ public record MemberMarkerFile(Path file) {
   /// marker.
   public void write(String node, String cluster, Path dataDirectory) {
     try {
-      Files.writeString(
-          file,
+      var text =
           """
           # This machine is node %s of cluster %s. Its data directory is
           # %s
           # While this file exists, swarmdnsd run refuses to start without that data.
           """
-              .formatted(node, cluster, dataDirectory.toAbsolutePath().normalize()));
+              .formatted(node, cluster, dataDirectory.toAbsolutePath().normalize());
+      DurableFiles.write(file, text.getBytes(StandardCharsets.UTF_8));
     } catch (IOException _) {
       // The current user lacks permission to write to the configuration directory.
     }

@@ -1,12 +1,12 @@
 package io.swarmdns.server.querylog;
 
+import io.swarmdns.system.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -92,7 +92,7 @@ public final class RotatingFile implements AutoCloseable {
     }
     for (int number = kept - 1; number >= 0; number--) {
       if (Files.exists(numbered(number))) {
-        Files.move(numbered(number), numbered(number + 1), StandardCopyOption.REPLACE_EXISTING);
+        DurableFiles.renameWithoutSync(numbered(number), numbered(number + 1));
       }
     }
   }

@@ -1,7 +1,6 @@
 package io.swarmdns.server.daemon;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -64,9 +63,7 @@ class BootstrapFilesTest {
     files().beginFounding();
     Files.writeString(files().rootKey(), "");
     assertEquals(Optional.empty(), files().evidence());
-    files().beginFounding();
-    assertFalse(Files.exists(files().rootKey()));
-    Files.writeString(files().rootKey(), "");
+
     files().endFounding();
     assertEvidence("swarm-root.key");
   }

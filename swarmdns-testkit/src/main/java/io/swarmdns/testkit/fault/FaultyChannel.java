@@ -94,8 +94,10 @@ final class FaultyChannel extends FileChannel {
   }
 
   @Override
-  public FileChannel truncate(long size) {
-    throw new UnsupportedOperationException();
+  public FileChannel truncate(long size) throws IOException {
+    provider.attempt(Operation.WRITE, path);
+    real.truncate(size);
+    return this;
   }
 
   @Override

@@ -72,7 +72,8 @@ public final class FaultyFileSystem extends FileSystem {
 
   @Override
   public PathMatcher getPathMatcher(String pattern) {
-    throw new UnsupportedOperationException();
+    var matcher = real.getPathMatcher(pattern);
+    return path -> matcher.matches(FaultyPath.unwrap(path));
   }
 
   @Override

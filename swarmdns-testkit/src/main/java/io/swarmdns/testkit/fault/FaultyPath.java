@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param real the same path in the default file system
 record FaultyPath(FaultyFileSystem system, Path real) implements Path {
+  /// Also accepts a path of the default file system, such as a relative path in a configuration.
   static Path unwrap(Path path) {
-    return ((FaultyPath) path).real;
+    return path instanceof FaultyPath faulty ? faulty.real : path;
   }
 
   private @Nullable Path wrapNullable(@Nullable Path path) {

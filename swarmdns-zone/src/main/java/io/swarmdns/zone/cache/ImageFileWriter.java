@@ -1,18 +1,16 @@
 package io.swarmdns.zone.cache;
 
+import io.swarmdns.system.DurableFiles;
+import io.swarmdns.system.StagedFile;
 import io.swarmdns.zone.cache.ImageFile.Item;
 import io.swarmdns.zone.memory.Memory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.zip.CRC32C;
 
 /// Writes an image file: first the images in the order supplied, then the directory, and finally
@@ -29,32 +27,17 @@ final class ImageFileWriter {
 
   static void write(Path file, long hashSeed, int layoutVersion, Iterable<Item> items)
       throws IOException {
-    Path absolute = file.toAbsolutePath();
-    Path temporary = absolute.resolveSibling(absolute.getFileName() + ".tmp");
-    Files.deleteIfExists(temporary);
-    try {
-      try (var channel = create(temporary)) {
+    var temporary = file.resolveSibling(file.getFileName() + ".tmp");
+    try (var staged = new StagedFile(temporary, DurableFiles.OWNER_ONLY_FILE)) {
+      try (var channel = FileChannel.open(staged.path(), StandardOpenOption.WRITE)) {
         var writer = new ImageFileWriter(channel);
         for (var item : items) {
           writer.add(item);
         }
         writer.finish(hashSeed, layoutVersion);
-        channel.force(true);
       }
-      Files.move(temporary, absolute, StandardCopyOption.ATOMIC_MOVE);
-    } finally {
-      Files.deleteIfExists(temporary);
+      staged.replace(file);
     }
-    try (var directory = FileChannel.open(absolute.resolveSibling("."), StandardOpenOption.READ)) {
-      directory.force(true); // makes the rename durable
-    }
-  }
-
-  private static FileChannel create(Path file) throws IOException {
-    return FileChannel.open(
-        file,
-        Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
   }
 
   private void add(Item item) throws IOException {

@@ -252,6 +252,7 @@ public final class AuditLogBackup {
     /// Writes the last batch, and returns the total number of entries written.
     long finish() throws IOException {
       flush();
+      files.sync();
       return count;
     }
   }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.swarmdns.peer.identity.AdminIdentityPem;
 import io.swarmdns.peer.identity.CertifiedSubject;
 import io.swarmdns.peer.identity.IdentityDirectory;
+import io.swarmdns.peer.identity.PrivateFiles;
 import io.swarmdns.server.it.JavaProgram;
 import io.swarmdns.server.it.Swarmctl;
 import io.swarmdns.server.it.TestCluster;
@@ -62,12 +63,13 @@ class IssuerRotationIT {
       assertTrue(advice.contains("swarmctl issuer replace"), advice);
       Path forged = directory.resolve("forged.pem");
       var keys = Pkcs10Request.newKeys();
-      AdminIdentityPem.write(
+      PrivateFiles.create(
           forged,
-          keys.getPrivate(),
-          kept.authority(InstantSource.system())
-              .orElseThrow()
-              .certify(subject(alice), Pkcs10Request.of(keys)));
+          AdminIdentityPem.encode(
+              keys.getPrivate(),
+              kept.authority(InstantSource.system())
+                  .orElseThrow()
+                  .certify(subject(alice), Pkcs10Request.of(keys))));
       assertEquals(
           0,
           as(forged, n1, "admin", "list").code(),

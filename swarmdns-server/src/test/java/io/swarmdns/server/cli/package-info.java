@@ -1,0 +1,4 @@
+@NullMarked
+package io.swarmdns.server.cli;
+
+import org.jspecify.annotations.NullMarked;
