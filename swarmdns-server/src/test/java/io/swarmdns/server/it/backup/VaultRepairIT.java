@@ -2,13 +2,16 @@ package io.swarmdns.server.it.backup;
 
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.peer.channel.LocalControlServer;
+import io.swarmdns.proto.AdminGrpc;
+import io.swarmdns.proto.BackupsRequest;
 import io.swarmdns.server.it.Operator;
 import io.swarmdns.server.it.TestCluster;
+import io.swarmdns.server.it.TestNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,13 +48,7 @@ class VaultRepairIT {
               owner.run("backup list").lines().filter(line -> line.endsWith(" good")).count() == 2);
       cluster.await(
           "the node has recorded its external vault for the expiry of deleted zones",
-          () ->
-              owner
-                  .run("backup list -o json")
-                  .matches(
-                      "(?s).*\"external_?[vV]aults\":\\s*\\[\\s*\""
-                          + Pattern.quote(vault.toString())
-                          + ".*"));
+          () -> recordedExternalVaults(node).equals(List.of(vault.toString())));
       node.stop();
       Operator.assertHas(
           cluster
@@ -59,6 +56,19 @@ class VaultRepairIT {
               .restore(vault.toString(), home.resolve("alice.key"))
               .mustSucceed(),
           "restoring 1 zone (");
+    }
+  }
+
+  private static List<String> recordedExternalVaults(TestNode node) {
+    var channel = LocalControlServer.connect(node.data().resolve("admin.sock"));
+    try {
+      var backups =
+          AdminGrpc.newBlockingStub(channel)
+              .withDeadlineAfter(TestCluster.TIMEOUT)
+              .getBackups(BackupsRequest.getDefaultInstance());
+      return backups.getVaults(0).getState().getConfiguration().getExternalVaultsList();
+    } finally {
+      channel.shutdownNow();
     }
   }
 }
