@@ -73,6 +73,22 @@
             <arg>-Xlint:-options</arg>
           </compilerArgs>
         </configuration>
+        <executions>
+          <execution>
+            <!-- The fuzz tests need one package of the test kit, which depends on this module. -->
+            <id>default-testCompile</id>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.build.testSourceDirectory}</root>
+                <root>${project.basedir}/../swarmdns-testkit/src/main/java</root>
+              </compileSourceRoots>
+              <testIncludes>
+                <include>io/swarmdns/zone/**</include>
+                <include>io/swarmdns/testkit/cost/**</include>
+              </testIncludes>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

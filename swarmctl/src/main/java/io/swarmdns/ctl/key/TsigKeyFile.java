@@ -10,8 +10,12 @@ import java.util.List;
 /// @param includes the files that this file includes; they are not read
 public record TsigKeyFile(
     List<ParsedTsigKey> keys, List<ParseError> errors, List<String> includes) {
+  /// Every error of a key repeats its name.
+  private static final int NAME_SHOWN_MAX = 255;
+
   static ParseError keyError(int line, String name, String why) {
-    return new ParseError(line, "key " + (name.isEmpty() ? "without a name" : name) + ": " + why);
+    String shown = name.length() > NAME_SHOWN_MAX ? name.substring(0, NAME_SHOWN_MAX) + "…" : name;
+    return new ParseError(line, "key " + (name.isEmpty() ? "without a name" : shown) + ": " + why);
   }
 
   TsigKeyFile() {

@@ -8,12 +8,12 @@ import java.util.regex.Pattern;
 /// of `knot.conf`.
 public final class NsdLexer {
   private static final Pattern TOKEN =
-      Pattern.compile("\"((?:[^\"\\\\\n]|\\\\.)*+)\"|#[^\n]*|\"?[^\\s\"]+|\"|\n");
+      Pattern.compile("\"((?:[^\"\\\\\n]|\\\\.)*+)\"|#[^\n]*|\"[^\n]*|[^\\s\"]+|\n");
 
   private NsdLexer() {}
 
   /// Returns the tokens of a configuration. A string without a closing quotation mark becomes an
-  /// unquoted token that starts with the opening mark.
+  /// unquoted token from the opening mark to the end of the line.
   public static List<ConfigToken> tokens(String text) {
     var tokens = new ArrayList<ConfigToken>();
     int line = 1;

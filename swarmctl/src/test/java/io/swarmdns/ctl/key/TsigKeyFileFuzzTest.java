@@ -1,5 +1,6 @@
 package io.swarmdns.ctl.key;
 
+import static io.swarmdns.testkit.cost.LargeInputs.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,6 +9,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.google.protobuf.ByteString;
 import io.swarmdns.proto.SharedKeyInfo;
 import io.swarmdns.system.TextFileDecoder;
+import io.swarmdns.testkit.cost.LinearCost;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,9 +41,20 @@ final class TsigKeyFileFuzzTest {
     return files.stream().map(text -> text.getBytes(StandardCharsets.UTF_8));
   }
 
-  @MethodSource("files")
+  static Stream<byte[]> largeFiles() {
+    return Stream.of(
+        text("\"", "\\\"", ""),
+        text("", "key a {", ""),
+        text("", "a:", "!"),
+        text("key:\n id: " + "a".repeat(200_000), "\n secret: b", ""),
+        text("key a { algorithm sha1; secret \"", "A ", "\"; };"),
+        text("", "/* ", ""));
+  }
+
+  @MethodSource({"files", "largeFiles"})
   @FuzzTest
   void anyBytesAreReadOrReported(byte[] bytes) {
+    LinearCost.TEXT.check(bytes, () -> TsigKeyFile.read(TextFileDecoder.preview(bytes)));
     var file = TsigKeyFile.read(TextFileDecoder.preview(bytes));
     for (var fault : file.errors()) {
       assertTrue(fault.line() > 0 && fault.line() <= bytes.length + 1);

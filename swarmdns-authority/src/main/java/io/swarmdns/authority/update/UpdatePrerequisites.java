@@ -14,7 +14,14 @@ import java.util.Map;
 /// Parses the prerequisite section (RFC 2136 §2.4). Records of class IN are value-dependent
 /// prerequisites, and are compared as whole RRsets.
 final class UpdatePrerequisites {
-  private record Key(DomainName owner, int type) {}
+  /// A client can choose owners with one hash code. A hash map then stays fast only if its keys are
+  /// comparable.
+  private record Key(DomainName owner, int type) implements Comparable<Key> {
+    @Override
+    public int compareTo(Key other) {
+      return type != other.type ? Integer.compare(type, other.type) : owner.compareTo(other.owner);
+    }
+  }
 
   private final DomainName zone;
   private final List<Precondition> valueIndependent = new ArrayList<>();

@@ -7,6 +7,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.swarmdns.authority.catalog.CatalogContent.Broken;
 import io.swarmdns.authority.catalog.CatalogContent.Member;
 import io.swarmdns.authority.catalog.CatalogContent.Valid;
+import io.swarmdns.testkit.cost.LinearCost;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
@@ -85,6 +86,8 @@ final class CatalogFuzzTest {
     }
     var zone = load(text.toString());
     try {
+      LinearCost.TEXT.check(
+          text.toString().getBytes(StandardCharsets.UTF_8), () -> CatalogReader.read(zone));
       switch (CatalogReader.read(zone)) {
         case Broken(String reason) -> assertFalse(reason.isEmpty());
         case Valid(var members) -> {

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.swarmdns.authority.tsig.TsigSession.Received;
 import io.swarmdns.authority.tsig.TsigSession.TsigException;
+import io.swarmdns.testkit.cost.LargeInputs;
+import io.swarmdns.testkit.cost.LinearCost;
 import io.swarmdns.zone.name.DomainName;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -57,7 +59,8 @@ final class TsigFuzzTest {
   }
 
   static Stream<byte[]> signed() {
-    return messages().map(plain -> new TsigSession(KEY).sign(plain, NOW));
+    return Stream.concat(messages(), LargeInputs.messages(LargeInputs.UPDATE))
+        .map(plain -> new TsigSession(KEY).sign(plain, NOW));
   }
 
   static Stream<byte[]> changed() {
@@ -75,6 +78,7 @@ final class TsigFuzzTest {
   @MethodSource("signed")
   @FuzzTest
   void aTsigRecordSurvivesARoundTrip(byte[] bytes) {
+    LinearCost.WIRE.check(bytes, () -> TsigSession.verifyRequest(bytes, TsigFuzzTest::key, NOW));
     Optional<TsigRecord> found;
     try {
       found = TsigRecord.find(bytes);
@@ -124,6 +128,8 @@ final class TsigFuzzTest {
     assertArrayEquals(plain, message);
     int at = (ByteBuffer.wrap(bytes).getShort() & 0xffff) % query.length;
     byte[] changed = changed(query, at, bytes[2]);
+    LinearCost.WIRE.check(
+        changed, () -> TsigSession.verifyRequest(changed, TsigFuzzTest::key, NOW));
     assertEquals(
         isHarmless(query, plain.length, at, bytes[2]),
         TsigSession.verifyRequest(changed, TsigFuzzTest::key, NOW) instanceof Received.Signed);

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.swarmdns.testkit.cost.LargeInputs;
+import io.swarmdns.testkit.cost.LinearCost;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.EditOperation;
@@ -33,13 +35,14 @@ class UpdateFuzzTest {
     update.delete(www, Type.A);
     update.delete(www, Type.A, "192.0.2.2");
     update.delete(www);
-    return Stream.of(update.toWire());
+    return Stream.concat(Stream.of(update.toWire()), LargeInputs.messages(LargeInputs.UPDATE));
   }
 
   @MethodSource("updates")
   @FuzzTest
   void anyBytesAreReadOrRefused(byte[] bytes) {
     byte[] message = Arrays.copyOf(bytes, Math.min(bytes.length, MESSAGE_BYTES_MAX));
+    LinearCost.WIRE.check(message, () -> UpdateMessage.of(message));
     try {
       var update = UpdateMessage.of(message);
       for (var step : update.operations()) {

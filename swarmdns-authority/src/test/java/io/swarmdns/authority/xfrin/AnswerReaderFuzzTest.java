@@ -10,6 +10,8 @@ import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.authority.xfrout.IxfrSource;
 import io.swarmdns.authority.xfrout.XfrRequest;
 import io.swarmdns.authority.xfrout.XfrResponder;
+import io.swarmdns.testkit.cost.LargeInputs;
+import io.swarmdns.testkit.cost.LinearCost;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
@@ -103,9 +105,22 @@ final class AnswerReaderFuzzTest {
     return messages;
   }
 
-  @MethodSource("answers")
+  static Stream<byte[]> largeAnswers() {
+    return LargeInputs.messages(LargeInputs.QUERY);
+  }
+
+  @MethodSource({"answers", "largeAnswers"})
   @FuzzTest
   void recordsSurviveARoundTrip(byte[] bytes) {
+    LinearCost.WIRE.check(
+        bytes,
+        () -> {
+          var reader = new DnsResponseReader();
+          reader.beginResponse(bytes);
+          while (reader.next()) {
+            var _ = reader.dataCopy();
+          }
+        });
     var records = new ArrayList<ParsedRecord>();
     try {
       read(bytes, records);
@@ -156,7 +171,9 @@ final class AnswerReaderFuzzTest {
   @MethodSource("answers")
   @FuzzTest
   void aZoneSurvivesARetransfer(byte[] bytes) {
-    var taken = zone(List.of(Arrays.copyOf(bytes, Math.min(bytes.length, MESSAGE_BYTES_MAX))));
+    var messages = List.of(Arrays.copyOf(bytes, Math.min(bytes.length, MESSAGE_BYTES_MAX)));
+    LinearCost.WIRE.check(bytes, () -> zone(messages).ifPresent(ZoneVersion::release));
+    var taken = zone(messages);
     taken.ifPresent(zone -> {
       try {
         var next = zone(sent(zone)).orElseThrow();

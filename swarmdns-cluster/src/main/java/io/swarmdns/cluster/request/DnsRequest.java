@@ -147,9 +147,11 @@ record DnsRequest(
     int end = (in.getShort() & 0xffff) + in.position();
     var serial = OptionalInt.empty();
     if (type == RrType.SOA) {
-      DomainName.skip(in);
-      DomainName.skip(in);
-      serial = OptionalInt.of(in.getInt());
+      // Without this limit, the names of each record could extend over all later records.
+      var data = in.duplicate().limit(end);
+      DomainName.skip(data);
+      DomainName.skip(data);
+      serial = OptionalInt.of(data.getInt());
     }
     in.position(end);
     return serial;

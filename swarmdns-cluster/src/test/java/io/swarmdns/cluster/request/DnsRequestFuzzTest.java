@@ -5,12 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.swarmdns.testkit.cost.LargeInputs;
+import io.swarmdns.testkit.cost.LinearCost;
 import io.swarmdns.zone.name.Rcode;
 import io.swarmdns.zone.name.RrType;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
@@ -45,10 +48,21 @@ final class DnsRequestFuzzTest {
     return Stream.of(whole, changes, notify, update).map(Message::toWire);
   }
 
-  @MethodSource("requests")
+  static Stream<byte[]> largeRequests() {
+    return Stream.of(LargeInputs.QUERY, LargeInputs.NOTIFY, LargeInputs.UPDATE)
+        .flatMap(LargeInputs::messages);
+  }
+
+  @Test
+  void aSoaRecordMustEndWithinItsRdata() {
+    assertTrue(DnsRequest.parse(LargeInputs.overlappingNames(LargeInputs.NOTIFY)).isEmpty());
+  }
+
+  @MethodSource({"requests", "largeRequests"})
   @FuzzTest
   void anyBytesAreParsedOrRejected(byte[] bytes) throws IOException {
     byte[] message = Arrays.copyOf(bytes, Math.min(bytes.length, MESSAGE_BYTES_MAX));
+    LinearCost.WIRE.check(message, () -> DnsRequest.parse(message));
     var read = DnsRequest.parse(message);
     if (read.isEmpty()) {
       return;

@@ -28,6 +28,9 @@ final class ConfigurationReader {
   /// The maximum number of characters of a value that an error message quotes.
   private static final int SHOWN_MAX = 80;
 
+  /// The reader stops after this many problems, because the advice for each one is expensive.
+  private static final int PROBLEMS_MAX = 100;
+
   private final String label;
   private final ConfigValues values;
   private final List<ConfigProblem> problems = new ArrayList<>();
@@ -77,6 +80,9 @@ final class ConfigurationReader {
             .filter(section -> section.parent().equals(path))
             .collect(Collectors.toMap(ConfigSection::label, Function.identity()));
     for (NodeTuple entry : entries(node, path.isEmpty() ? "the file" : "'" + path + "'")) {
+      if (problems.size() >= PROBLEMS_MAX) {
+        return;
+      }
       String name = name(entry.getKeyNode());
       ConfigKey<?> key = keys.get(name);
       ConfigSection section = sections.get(name);

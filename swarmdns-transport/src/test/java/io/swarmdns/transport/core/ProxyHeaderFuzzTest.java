@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.netty.buffer.Unpooled;
+import io.swarmdns.testkit.cost.LinearCost;
 import io.swarmdns.transport.Queries;
 import io.swarmdns.transport.core.ProxyHeader.Result;
 import java.net.InetAddress;
@@ -53,6 +54,7 @@ final class ProxyHeaderFuzzTest {
   @MethodSource("seeds")
   @FuzzTest
   void bytesAreAHeaderOrNot(byte[] bytes) throws UnknownHostException {
+    LinearCost.WIRE.check(bytes, () -> parse(bytes));
     check(bytes);
   }
 

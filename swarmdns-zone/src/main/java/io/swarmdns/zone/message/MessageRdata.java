@@ -15,7 +15,7 @@ public final class MessageRdata {
   public enum Verdict {
     WELL_FORMED,
     /// A name is truncated, is longer than 255 bytes, or has a compression pointer that does not
-    /// point backwards.
+    /// point backwards. Or the names need more than 256 pointers.
     BAD_NAME,
     /// The RDATA ends before its last field is complete, or has extra bytes after that field.
     BAD_FORM
@@ -23,8 +23,14 @@ public final class MessageRdata {
 
   private static final int POINTER = 0xc0;
 
+  /// Bounds the time and the expansion of one record. Two names with a pointer before and after
+  /// each of their 127 labels need this many, and only HIP records, which must not be compressed
+  /// (RFC 8005 §5.6), can have more names.
+  private static final int POINTERS_MAX = 256;
+
   private byte[] data = new byte[512];
   private int length;
+  private int pointers;
 
   /// Returns the array that holds the most recently read RDATA, starting at index 0. The next read
   /// overwrites the array.
@@ -47,6 +53,7 @@ public final class MessageRdata {
     int at = form.firstName(message, from, end);
     int copied = from;
     length = 0;
+    pointers = 0;
     for (int left = form.names(); left > 0 && at >= 0 && at < end; left--) {
       append(message, copied, at - copied);
       at = appendName(message, at, end);
@@ -73,7 +80,7 @@ public final class MessageRdata {
       if (label >= POINTER && at + 1 < end) {
         next = next < 0 ? at + 2 : next;
         at = (label & ~POINTER) << 8 | message[at + 1] & 0xff;
-        if (at >= earliest) {
+        if (at >= earliest || ++pointers > POINTERS_MAX) {
           return -1;
         }
         earliest = at;

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -77,7 +78,19 @@ public final class ExportComments {
   /// An RRset that the overlay decides itself.
   ///
   /// @param isHidden whether the RRset had no records when it was exported
-  public record OwnRRset(DomainName owner, int type, boolean isHidden) {
+  public record OwnRRset(DomainName owner, int type, boolean isHidden)
+      implements Comparable<OwnRRset> {
+    private static final Comparator<OwnRRset> ORDER =
+        Comparator.comparing(OwnRRset::owner)
+            .thenComparingInt(OwnRRset::type)
+            .thenComparing(OwnRRset::isHidden);
+
+    /// Keeps a hash set fast if the owners in a file have one hash code.
+    @Override
+    public int compareTo(OwnRRset other) {
+      return ORDER.compare(this, other);
+    }
+
     public String comment() {
       return PREFIX + (isHidden ? "hidden " : "override ") + owner + " " + RecordTypes.name(type);
     }

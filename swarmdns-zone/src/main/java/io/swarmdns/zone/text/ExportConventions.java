@@ -15,7 +15,8 @@ final class ExportConventions {
   private static final Pattern NUMERIC_ESCAPE = Pattern.compile("\\\\[0-3][0-7]{2}");
 
   private static final Pattern RECORD_IN_COMMENT =
-      Pattern.compile("(?i)\\s*;\\s*((\\S+\\.)\\s+\\d+\\s+IN\\s+(ALIAS|URL|POOL)\\s+(\\S.*?))\\s*");
+      Pattern.compile(
+          "(?i)\\s*;\\s*((\\S+\\.)\\s+\\d+\\s+IN\\s+(ALIAS|URL|POOL)\\s+(\\S(?:.*\\S)?))\\s*+");
 
   private final byte[] zone;
   private final String zoneWithoutDot;

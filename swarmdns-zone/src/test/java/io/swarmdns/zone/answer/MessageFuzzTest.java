@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.swarmdns.testkit.cost.LinearCost;
 import io.swarmdns.zone.cookie.CookieSecrets;
 import io.swarmdns.zone.limit.RateLimiting;
 import io.swarmdns.zone.limit.RateLimits;
@@ -70,6 +71,8 @@ final class MessageFuzzTest {
   @FuzzTest
   void anyBytesAreAnsweredByTheRulesOrNotAtAll(byte[] bytes) {
     byte[] query = Arrays.copyOf(bytes, Math.min(bytes.length, QUERY_MAX));
+    LinearCost.WIRE.check(
+        query, () -> NSEC3.send(Batch.Transport.TCP, List.of(query), STREAM_MAX, (byte) 0));
     for (var transport : Batch.Transport.values()) {
       for (var engine : List.of(NSEC, NSEC3, LIMITED)) {
         send(engine, query, transport, (byte) 0)

@@ -3,7 +3,9 @@ package io.swarmdns.zone.message;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.swarmdns.zone.message.MessageRdata.Verdict;
+import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.text.RecordTypes;
+import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,7 +84,45 @@ class MessageRdataTest {
   @Test
   void dataThatBecomesTooLongIsRefused() {
     var servers = "3f" + "61".repeat(63) + "c00e";
-    var data = "010200011122" + "0161".repeat(100) + "00" + "c014".repeat(400);
+    var data = "010200011122" + ("0161".repeat(125) + "00").repeat(20) + "c014".repeat(250);
     assertEquals(Verdict.BAD_FORM, read("HIP", data, servers));
+  }
+
+  /// Reads an NS record whose name reaches the root through a chain of pointers.
+  private Verdict readChain(int pointers) {
+    var message = ByteBuffer.allocate(2 + 2 * pointers);
+    for (int link = 1; link <= pointers; link++) {
+      message.putShort(2 * link, (short) (0xc000 | 2 * (link - 1)));
+    }
+    return received.read(RrType.NS, message.array(), 2 * pointers, 2);
+  }
+
+  @Test
+  void aRecordFollowsAtMost256Pointers() {
+    assertEquals(Verdict.WELL_FORMED, readChain(256));
+    assertEquals(Verdict.BAD_NAME, readChain(257));
+    assertEquals(Verdict.WELL_FORMED, readChain(256));
+  }
+
+  @Test
+  void theNamesOfAListShareTheLimit() {
+    assertEquals(Verdict.WELL_FORMED, read("HIP", "010200011122" + "c004".repeat(256), ""));
+    assertEquals(Verdict.BAD_NAME, read("HIP", "010200011122" + "c004".repeat(257), ""));
+  }
+
+  @Test
+  void twoNamesOfMaximumLengthMayHaveAPointerAfterEveryLabel() {
+    var message = ByteBuffer.allocate(600).put((byte) 0);
+    int name = 0;
+    for (int labels = 0; labels < 127; labels++) {
+      int suffix = name;
+      name = message.position();
+      message.put((byte) 1).put((byte) 'a').putShort((short) (0xc000 | suffix));
+    }
+    int from = message.position();
+    message.putShort((short) (0xc000 | name)).putShort((short) (0xc000 | name));
+
+    assertEquals(Verdict.WELL_FORMED, received.read(RrType.SOA, message.array(), from, 4 + 20));
+    assertEquals(2 * 255 + 20, received.length());
   }
 }
