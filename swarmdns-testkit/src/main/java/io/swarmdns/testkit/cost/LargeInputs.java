@@ -2,7 +2,6 @@ package io.swarmdns.testkit.cost;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.stream.Stream;
 
 /// Generates seeds for the fuzz tests that are large enough to reveal a superlinear cost. The
@@ -126,6 +125,8 @@ public final class LargeInputs {
 
   private static byte[] finish(ByteBuffer message, int countAt, int records) {
     message.putShort(countAt, (short) records);
-    return Arrays.copyOf(message.array(), message.position());
+    var bytes = new byte[message.position()];
+    message.get(0, bytes);
+    return bytes;
   }
 }
