@@ -97,8 +97,12 @@ final class MovingZone {
     admin.putView(
         parse(PutViewRequest.class, "view {name: 'office' clients {network: '10.0.0.0/8'}}"));
     for (var verb : List.of("QUERY", "UPDATE")) {
-      var grant = "verbs: %s networks: ['10.1.0.0/16', '172.16.0.0/16'] zones: ['%s', '%s']";
-      admin.addGrant(parse(Grant.class, grant.formatted(verb, Model.BASE, Model.IN_VIEW)));
+      var zones = Step.list(List.of(Model.BASE, Model.IN_VIEW));
+      admin.addGrant(
+          parse(
+              Grant.class,
+              "verbs: %s networks: ['10.1.0.0/16', '172.16.0.0/16'] zones: %s"
+                  .formatted(verb, zones)));
     }
     commit(
         request(

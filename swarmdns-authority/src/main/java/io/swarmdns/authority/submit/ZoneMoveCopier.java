@@ -47,8 +47,8 @@ record ZoneMoveCopier(ZoneMove.MoveContext context) {
     return ZoneNameRegistry.setting(zone, PlacedZone.newBuilder().setMove(move.getMove()).build());
   }
 
-  /// Marks the zone in a group, and then confirms that the move is still in its phase. A mark never
-  /// replaces that of another move, so a late step cannot unlock the zone during a later move.
+  /// Marks the zone in a group, and then confirms that the move is still in its phase. An existing
+  /// mark is never overwritten, so a late step cannot unlock the zone during a later move.
   private Optional<Refused> claim(String author, ZoneId zone, PlacedZone move, int group)
       throws InterruptedException {
     var mark = mark(zone, move);

@@ -57,6 +57,8 @@ class FutureTimesTest {
                   "ManagedCertificate.limited_until_millis",
                   "OfflineSignatures.until_millis",
                   "SigningKey.planned_millis"),
+          "is a duration, or is only displayed",
+              List.of("Configuration.kept_millis", "Refused.now_millis"),
           "belongs to the retention time",
               List.of(
                   "ClusterTime.calendar_millis",

@@ -140,8 +140,11 @@ final class SnapshotReceiverTest {
                     && path.getFileName().toString().matches("snapshot\\.[0-9_]+"))
             .findFirst()
             .orElseThrow();
-    var expected = List.of(snapshot, Objects.requireNonNull(snapshot.getParent()), log.log());
-    assertEquals(expected, synced.stream().filter(expected::contains).distinct().toList());
+    // The log's directory is also synced when the temporary directory is created.
+    var beforeLastSync = synced.subList(0, synced.lastIndexOf(log.log()));
+    assertTrue(
+        beforeLastSync.containsAll(List.of(snapshot, Objects.requireNonNull(snapshot.getParent()))),
+        synced::toString);
   }
 
   private void assertCatchesUp(String joiner) throws Exception {

@@ -264,6 +264,7 @@ class InterruptedSetupTest {
   }
 
   @Test
+  @Tag("long")
   void theFirstFounderOfBootstrapCanBeRestarted() throws Exception {
     peers = "n1=" + HOST + ":" + port;
     interruptEverywhere(
