@@ -320,6 +320,19 @@ class ZoneMovesTest {
     return changeset.setMadeMillis(n1.context.clock().millis());
   }
 
+  /// A node that has missed the move sends its requests to the old group.
+  @Test
+  void theOldGroupNeitherDeniesNorDeletesAMovedZone() throws Exception {
+    assertCommitted(edit(n1, createZone("example.", 1)));
+    move(n1, "example", 2);
+    for (var edit : List.of(setAddress("example.", "192.0.2.7"), remove("example."))) {
+      var request = SubmitRequest.newBuilder().setAuthor("test").setAllZonesAllowed(true);
+      var outcome = groups.get(1).leader.submit(request.setChangeset(changeset(edit)).build());
+      var rejected = assertInstanceOf(EditOutcome.Rejected.class, outcome.get());
+      assertEquals(Refused.Kind.MOVING, rejected.refused().getKind());
+    }
+  }
+
   @Test
   void aRetryIsRecognizedAfterAMoveHasSeparatedItsZones() {
     assertCommitted(edit(n1, createZone("example.", 1)));

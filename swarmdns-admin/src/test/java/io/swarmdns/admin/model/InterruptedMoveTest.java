@@ -25,7 +25,8 @@ class InterruptedMoveTest {
   /// Exceeds the number of requests and pauses in the longest move of a single zone.
   private static final int STEPS = 12;
 
-  private static final int SEEDS_IN_CI = STEPS * Operation.values().length;
+  private static final List<Operation> OPERATIONS = List.of(Operation.values());
+  private static final int SEEDS_IN_CI = STEPS * OPERATIONS.size();
 
   /// The limit for the time from a leader's return to the first accepted change. Only `scripts/soak
   /// model` lowers it, because the machines of CI can stall.
@@ -44,7 +45,7 @@ class InterruptedMoveTest {
   @Test
   void aMoveEndsAndNothingIsLostOrDoubled(@TempDir Path directory) {
     var wanted = new ArrayList<Object>(List.of(Fault.values()));
-    wanted.addAll(List.of(Operation.values()));
+    wanted.addAll(OPERATIONS);
     new SeededRuns(SEEDS_IN_CI, directory).check(this::run, wanted);
     System.out.printf("RESULT moves slowest_change_ms=%d%n", slowestMillis.get());
   }
@@ -52,8 +53,8 @@ class InterruptedMoveTest {
   private Set<Object> run(long seed, Path directory, ClusterCa authority, StringBuilder trace)
       throws Exception {
     var random = new Random(new Random(seed).nextLong());
-    var operation = Operation.values()[(int) (seed / STEPS % Operation.values().length)];
-    var fault = Fault.values()[random.nextInt(Fault.values().length)];
+    var operation = OPERATIONS.get((int) (seed / STEPS % OPERATIONS.size()));
+    var fault = List.of(Fault.values()).get(random.nextInt(Fault.values().length));
     var thresholds = random.nextBoolean() ? SizeThresholds.DEFAULT : new SizeThresholds(0, 1, 0, 0);
     try (var cluster = new ModelCluster(directory, authority, thresholds)) {
       var zone = new MovingZone(cluster, random, trace, operation);

@@ -225,8 +225,7 @@ final class MovingZone {
 
   private boolean addAddress() {
     var address = "192.0.2." + (addresses.size() + 1);
-    // The test does not keep the old copy for requests that are in flight.
-    return attempt(addition(address), Refused.Kind.NO_SUCH_ZONE) && addresses.add(address);
+    return attempt(addition(address)) && addresses.add(address);
   }
 
   /// Waits until the zone accepts a change, which is its undeletion if it was deleted.

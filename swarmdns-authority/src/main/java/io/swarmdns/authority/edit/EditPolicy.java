@@ -239,6 +239,8 @@ record EditPolicy(GroupContents state) {
           (mustBeNew ? "the zone already exists" : "the zone is")
               + " in placement group "
               + placed.getGroup());
+    } else if (!(edit instanceof ZoneEditRequest.FullZone) && state.isElsewhere(zone)) {
+      throw new ChangesetRefused(ZoneMessages.moving(zone));
     }
   }
 }

@@ -128,6 +128,15 @@ public abstract sealed class GroupContents permits GroupState {
         || clusterSettings().placedZone(zone).getGroup() != 0;
   }
 
+  /// Whether a zone is in another placement group, and was not deleted from this one. Only a node
+  /// that has missed a move sends requests for such a zone to this group.
+  public boolean isElsewhere(ZoneId zone) {
+    return store.current().get(zone) == null
+        && existsInAnyGroup(zone)
+        && clusterSettings().placedZone(zone).getMaker().isEmpty()
+        && deletedZone(zone).isEmpty();
+  }
+
   private GroupContents rootGroup() {
     return heldGroups.apply(0).orElse(this);
   }

@@ -36,6 +36,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -394,7 +395,7 @@ class InterruptedSetupTest {
               () -> nanos.addAndGet(Duration.ofMinutes(1).toNanos())); // avoids the rate limit
       server =
           ClusterServer.control(
-              new InetSocketAddress(HOST, 0),
+              new InetSocketAddress(InetAddress.ofLiteral(HOST), 0),
               new ClusterTrust(identity, _ -> false, InstantSource.system()),
               List.of(service.definition()));
       token =

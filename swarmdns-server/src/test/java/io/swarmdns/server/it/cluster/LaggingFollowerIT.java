@@ -130,10 +130,12 @@ class LaggingFollowerIT {
         api.at(node).expect(200, "POST changesets {'zones':[" + edit + "]}");
       }
       case DYNDNS -> {
-        var url = "http://%s:8245/nic/update?myip=%s&hostname=www.%s";
+        var url =
+            "http://%s:8245/nic/update?myip=%s&hostname=www.%s"
+                .formatted(node.address(), address, zone);
         var login = (":" + router.key()).getBytes(StandardCharsets.UTF_8);
         var request =
-            HttpRequest.newBuilder(URI.create(url.formatted(node.address(), address, zone)))
+            HttpRequest.newBuilder(URI.create(url))
                 .header("Authorization", "Basic " + Base64.getEncoder().encodeToString(login));
         Operator.assertHas(ApiClient.send(request).body(), "good");
       }
