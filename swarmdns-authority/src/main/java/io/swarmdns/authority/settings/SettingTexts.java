@@ -262,7 +262,7 @@ final class SettingTexts {
   /// audited, not the intermediate steps of moving or creating the zone.
   static String placed(Setting setting) {
     var zone = setting.getPlacedZone();
-    boolean isStep = zone.hasMovesTo() || zone.hasMovesFrom() || !zone.getMaker().isEmpty();
+    boolean isStep = !zone.getMove().isEmpty() || !zone.getMaker().isEmpty();
     return isStep ? "" : zone(setting, "is in placement group " + zone.getGroup());
   }
 

@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
 /// store's table is used directly.
 ///
 /// While a zone is being moved between placement groups, two stores can hold the zone. Queries are
-/// then answered from the group that is currently recorded as the zone's placement ([#placed]).
-/// Thread-safe.
+/// then answered from the group that is currently recorded as the zone's placement ([#placed]), and
+/// are relayed if this node has only the other copy, which receives no changes. Thread-safe.
 public final class ServedZones {
   private static final ZoneId ROOT = ZoneId.of(DomainName.ROOT);
 
@@ -419,13 +419,15 @@ public final class ServedZones {
         found = held;
       }
     }
-    if (found != null) {
+    if (found != null && (elsewhere == null || found.group() == group)) {
       return found;
+    }
+    if (elsewhere != null) {
+      elsewhere.setOtherCopy(found);
+      return elsewhere;
     }
     // A placeholder for the root zone catches all names outside the known zones.
     boolean unknown = !knowsAllZones() && id.equals(ROOT);
-    return elsewhere == null && (unknown || expected.contains(id))
-        ? new Zone(hasher(), id, new ZoneGroup(0))
-        : elsewhere;
+    return unknown || expected.contains(id) ? new Zone(hasher(), id, new ZoneGroup(0)) : null;
   }
 }

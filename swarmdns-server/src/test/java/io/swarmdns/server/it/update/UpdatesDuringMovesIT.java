@@ -12,8 +12,11 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Record;
 import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
@@ -66,6 +69,9 @@ class UpdatesDuringMovesIT {
       update.absent(name); // A second application would fail.
       update.add(name, Type.A, 60, "192.0.2.7");
       assertEquals("NOERROR", Rcode.string(client.send(update).getRcode()), node::logTail);
+      var query = Message.newQuery(Record.newRecord(name, Type.A, DClass.IN));
+      assertEquals(
+          "NOERROR", Rcode.string(client.send(query).getRcode()), "the acknowledged record");
     }
     return count;
   }
