@@ -47,6 +47,7 @@ final class PendingQuery {
   private @Nullable Reply fallback;
   private @Nullable BitSet behind;
   private boolean hasMetOverload;
+  private boolean mayHaveMoved;
   private boolean ended;
 
   /// @param pendingBytes the shared count of the memory used by all pending queries, including this
@@ -86,6 +87,15 @@ final class PendingQuery {
     }
     behind.set(slot);
     attempts = behind.cardinality() < BEHIND_MAX ? attempts - 1 : ATTEMPTS_MAX;
+  }
+
+  /// Records that the zone may have left the query's placement group, so that any peer may hold it.
+  void markMoved() {
+    mayHaveMoved = true;
+  }
+
+  boolean mayHaveMoved() {
+    return mayHaveMoved;
   }
 
   /// Returns the given slots without the peers recorded by [#markBehind].

@@ -148,6 +148,9 @@ final class RelayDispatcher {
       // The last rank: holders that lag behind another one, or that no leader has confirmed.
       slot = router.choose(query.untried(peerTable.holders(query.group())), query.lastSlot(), now);
     }
+    if (slot == PheromoneRouter.NO_PEER && query.mayHaveMoved()) {
+      slot = router.choose(query.untried(peerTable.holders(0)), query.lastSlot(), now);
+    }
     if (slot == PheromoneRouter.NO_PEER) {
       return false;
     }
@@ -434,6 +437,9 @@ final class RelayDispatcher {
     long edit = message.getEditsOrDefault(query.group(), SeenEdits.NONE);
     var reply = new PendingQuery.Reply(answer, message, from.slot(), edit);
     boolean notHere = answer.getOutcome() == RelayedAnswer.Outcome.NOT_HERE;
+    if (notHere && seen.hasNewerPlacements(message)) {
+      query.markMoved();
+    }
     int newer = edit == SeenEdits.NONE ? PheromoneRouter.NO_PEER : query.slotWithNewerEdit(edit);
     if (query.hasLocalAnswer()
         && (notHere || message.getBehind() || query.hasSeenLaterThan(edit))) {

@@ -101,6 +101,11 @@ final class SeenEdits {
     return edit > before;
   }
 
+  /// Returns whether a peer may know of a zone move that this node has not applied yet.
+  boolean hasNewerPlacements(RelayedAnswers message) {
+    return message.getEditsOrDefault(0, NONE) > local.appliedEdits().getOrDefault(0, NONE);
+  }
+
   boolean isNodeCurrent() {
     return local.isCurrent();
   }

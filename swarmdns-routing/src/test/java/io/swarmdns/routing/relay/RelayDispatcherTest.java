@@ -191,6 +191,23 @@ class RelayDispatcherTest {
   }
 
   @Test
+  void aZoneThatHasLeftItsGroupIsFoundAtAnyPeer() {
+    var outside = new RelayPeer("c", new HostPort("127.0.0.1", 7001), 4, Set.of(0));
+    fixture.dispatcher.peers(List.of(DispatcherFixture.peer("a"), outside));
+    links.to("c").join();
+    var outcomes = fixture.relay();
+    var queries = links.to("a").sent.remove();
+    links
+        .to("a")
+        .deliver(
+            FakeLinks.answersTo(queries, query -> FakeLinks.answerOf(Outcome.NOT_HERE, query))
+                .putEdits(0, 1_000));
+    fixture.dispatcher.flush();
+    links.to("c").answer(Outcome.ANSWERED);
+    assertEquals(1, counters.answered().sum(), outcomes.all().toString());
+  }
+
+  @Test
   void laterAnswersIncludeAnEditThatClientsHaveSeen() {
     links.to("a").edit = OptionalLong.of(12);
     links.to("b").edit = OptionalLong.of(11);

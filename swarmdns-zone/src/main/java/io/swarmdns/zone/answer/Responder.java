@@ -269,9 +269,6 @@ public final class Responder implements AutoCloseable {
     knowsAllZones = served.knowsAllZones();
     views = served.views();
     finder.begin(batch.key());
-    if (batch.prefersLocalAnswers()) {
-      finder.acceptOtherCopies();
-    }
     batch.hasCurrentViews(knowsAllZones && freshness == Freshness.CURRENT && !outdated.affects(0));
     // This is the same for all names, so that it does not reveal where the private zones are.
     batch.dependsOnClient(!views.isEmpty() || !served.queryGrants().isEmpty());

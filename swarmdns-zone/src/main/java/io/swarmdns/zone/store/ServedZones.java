@@ -422,12 +422,10 @@ public final class ServedZones {
     if (found != null && (elsewhere == null || found.group() == group)) {
       return found;
     }
-    if (elsewhere != null) {
-      elsewhere.setOtherCopy(found);
-      return elsewhere;
-    }
     // A placeholder for the root zone catches all names outside the known zones.
     boolean unknown = !knowsAllZones() && id.equals(ROOT);
-    return unknown || expected.contains(id) ? new Zone(hasher(), id, new ZoneGroup(0)) : null;
+    return elsewhere == null && (unknown || expected.contains(id))
+        ? new Zone(hasher(), id, new ZoneGroup(0))
+        : elsewhere;
   }
 }

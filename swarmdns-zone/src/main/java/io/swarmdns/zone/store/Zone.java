@@ -24,9 +24,6 @@ public final class Zone {
   private final ZoneCounters counters;
   private volatile @Nullable ZoneVersion current;
 
-  /// For a placeholder: the local copy that a move has left in another placement group.
-  private volatile @Nullable Zone otherCopy;
-
   Zone(NameHash hasher, ZoneVersion first, ZoneGroup group) {
     this(hasher, first.id(), first.originWire(), group);
     current = first;
@@ -98,16 +95,6 @@ public final class Zone {
   /// function.
   long hash() {
     return hash;
-  }
-
-  /// Returns the copy that a move has left, if this is a placeholder with one, or else this zone.
-  Zone orOtherCopy() {
-    var copy = otherCopy;
-    return copy == null ? this : copy;
-  }
-
-  void setOtherCopy(@Nullable Zone copy) {
-    otherCopy = copy;
   }
 
   /// Makes a new version visible to readers. Only the zone's [ZoneStore] may do this.

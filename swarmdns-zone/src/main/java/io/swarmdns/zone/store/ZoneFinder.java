@@ -1,6 +1,5 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ParsedName;
 import io.swarmdns.zone.name.RrType;
@@ -29,7 +28,6 @@ public final class ZoneFinder {
   private Set<ZoneId> markedPrivate = Set.of();
   private Set<ZoneId> restricted = Set.of();
   private boolean mayHaveExpired;
-  private boolean acceptsOtherCopies;
 
   // The requester.
   private @Nullable DomainName key;
@@ -84,14 +82,6 @@ public final class ZoneFinder {
     grants = served.queryGrants();
     markedPrivate = served.markedPrivate();
     restricted = served.restrictedZones();
-    acceptsOtherCopies = false;
-  }
-
-  /// Until the next [#begin], finds the old copy of a zone that has moved to a group of other
-  /// nodes. A peer that has not learned of the move yet still relays its queries to this node.
-  @Internal
-  public void acceptOtherCopies() {
-    acceptsOtherCopies = true;
   }
 
   /// Sets the view and the source address for the next searches. An IPv4 address is IPv4-mapped.
@@ -114,9 +104,6 @@ public final class ZoneFinder {
     for (int label = Math.max(from, table.firstApexLabel(name)); label <= last; label++) {
       for (int i = 0; i < sources.size(); i++) {
         var zone = table.at(name, label, sources.get(i));
-        if (zone != null && acceptsOtherCopies) {
-          zone = zone.orOtherCopy();
-        }
         if (zone != null && view.serves(zone.id()) && isVisible(zone, name, label)) {
           return zone;
         }

@@ -10,12 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.swarmdns.zone.memory.Region;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
-import io.swarmdns.zone.name.ParsedName;
 import io.swarmdns.zone.name.RrType;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -201,21 +199,6 @@ class ServedZonesTest {
     assertEquals("1:2 0:2 -", shown());
     second.commit(List.of(new ZoneChange.Remove(ONE)));
     assertEquals("1:elsewhere 0:2 -", shown());
-  }
-
-  @Test
-  void theOldCopyOfAMovedZoneAnswersOnlyRelayedQueries() {
-    create(rootGroup, ONE);
-    served.placed(Map.of(ONE, 4));
-    var name = new ParsedName(served.hasher());
-    name.set(ONE.wire(), ONE.wireLength());
-    var finder = new ZoneFinder(served);
-    finder.begin(null);
-    assertEquals(4, Objects.requireNonNull(finder.find(name, RrType.SOA)).group());
-    finder.acceptOtherCopies();
-    assertEquals(0, Objects.requireNonNull(finder.find(name, RrType.SOA)).group());
-    rootGroup.commit(List.of(new ZoneChange.Remove(ONE)));
-    assertEquals(4, Objects.requireNonNull(finder.find(name, RrType.SOA)).group());
   }
 
   @Test
