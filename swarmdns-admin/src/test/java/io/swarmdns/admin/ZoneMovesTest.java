@@ -61,6 +61,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests moving zones between placement groups. `n1` holds group 1, and `n2` holds group 2.
 @Tag("slow")
@@ -384,6 +386,24 @@ class ZoneMovesTest {
     assertCommitted(edit(n1, remove("example.")));
     assertTrue(edit(n1, creation).getCommitted().getRepeated());
     assertEquals(Map.of(), n1.state.settings().placedZones());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 1", "1, 0", "1, 2"})
+  void aRetryDoesNotChangeTheSuccessorOfItsZoneInAnotherGroup(int first, int second) {
+    assertCommitted(edit(n1, createZone("example.", first)));
+    var addition = changeset(setAddress("example.", "192.0.2.7"));
+    assertCommitted(edit(n1, addition));
+    var deletion = changeset(remove("example."));
+    assertCommitted(edit(n1, deletion));
+    assertTrue(edit(n2, deletion).getCommitted().getRepeated());
+
+    assertCommitted(edit(n2, createZone("example.", second)));
+    var successor = zone(n1, "example");
+    assertTrue(edit(n1, addition).getCommitted().getRepeated());
+    assertTrue(edit(n1, deletion).getCommitted().getRepeated());
+    assertEquals(successor.getDigest(), zone(n1, "example").getDigest());
+    assertOnlyIn(second, EXAMPLE);
   }
 
   /// A recovery from an outdated copy can revert the zone's group, or the placement in group 0.

@@ -22,7 +22,6 @@ import io.swarmdns.authority.submit.ZonePrivacy;
 import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.proto.SettingsChange;
-import io.swarmdns.proto.View;
 import io.swarmdns.proto.ZonePrivacyReply;
 import io.swarmdns.proto.ZonePrivacyRequest;
 import io.swarmdns.proto.ZoneRequest;
@@ -55,8 +54,7 @@ public record PrivacyHandler(AdminContext context, GroupHandlerRegistry groups) 
     reply.addAllSecondaries(secondariesWithCopy(group, zone));
     var outcome = privacy.makePrivate(actor.author(), zone);
     // An overlay follows in the same commit, unless a move has separated it from its base zone.
-    for (var view : zone.isInDefaultView() ? context.clusterSettings().views() : List.<View>of()) {
-      var twin = new ZoneId(zone.origin(), view.getName());
+    for (var twin : context.clusterSettings().twins(zone)) {
       if (isOverlay(twin, reply)) {
         privacy
             .addSetting(actor.author(), twin)

@@ -17,7 +17,6 @@ import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.MoveZoneRequest;
 import io.swarmdns.proto.Refused;
-import io.swarmdns.proto.View;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.zone.name.ZoneId;
@@ -78,8 +77,7 @@ public final class ZoneMoveHandler {
   private List<ZoneId> withOverlays(ZoneId zone, GroupContext source, int target) {
     var cluster = context.clusterSettings();
     var zones = new ArrayList<>(List.of(zone));
-    for (var view : zone.isInDefaultView() ? cluster.views() : List.<View>of()) {
-      var twin = new ZoneId(zone.origin(), view.getName());
+    for (var twin : cluster.twins(zone)) {
       var placed = cluster.placedZone(twin);
       if (source.state().isOverlay(twin)
           || (placed.hasMovesTo() && placed.getMovesTo() == target)) {

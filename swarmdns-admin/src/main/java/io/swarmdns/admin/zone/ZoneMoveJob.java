@@ -57,7 +57,8 @@ public final class ZoneMoveJob implements GroupEvents.Listener {
   private final Set<GroupState> watched = Collections.newSetFromMap(new WeakHashMap<>());
 
   /// @param sinceMillis the monotonic time at which this node learned of the phase
-  private record Phase(PlacedZone move, long sinceMillis) {}
+  /// @param failure the reason why this node's last attempt failed; empty if none has
+  private record Phase(PlacedZone move, long sinceMillis, String failure) {}
 
   ZoneMoveJob(AdminContext context, GroupEvents events, ZoneMove moves) {
     this.context = context;
@@ -97,7 +98,9 @@ public final class ZoneMoveJob implements GroupEvents.Listener {
 
   private void track(Settings now, ZoneId zone) {
     if (now.isMoving(zone)) {
-      phases.put(zone, new Phase(now.placedZone(zone), context.clock().monotonic().millis()));
+      var phase = new Phase(now.placedZone(zone), context.clock().monotonic().millis(), "");
+      // A snapshot reports settings that have not changed.
+      phases.merge(zone, phase, (old, _) -> old.move().equals(phase.move()) ? old : phase);
       wake(zone);
     } else if (phases.remove(zone) != null) {
       wake(zone);
@@ -129,9 +132,12 @@ public final class ZoneMoveJob implements GroupEvents.Listener {
     return mustRepeat ? RETRY : JobScheduler.NEVER;
   }
 
-  private static boolean hasFailed(ZoneId zone, Optional<Refused> failure) {
-    failure.ifPresent(
-        reason -> LOG.debug("a step of moving zone {} failed: {}", zone, Refusals.text(reason)));
+  private boolean hasFailed(ZoneId zone, Optional<Refused> failure) {
+    if (failure.isPresent()) {
+      var reason = Refusals.text(failure.get());
+      LOG.debug("a step of moving zone {} failed: {}", zone, reason);
+      phases.computeIfPresent(zone, (_, now) -> new Phase(now.move(), now.sinceMillis(), reason));
+    }
     return failure.isPresent();
   }
 
@@ -162,6 +168,7 @@ public final class ZoneMoveJob implements GroupEvents.Listener {
                 .formatted(zone, move.getGroup(), move.getMovesTo())
             : "zone %s is in placement group %d, but cannot be deleted or moved until its copy in group %d is removed"
                 .formatted(zone, move.getGroup(), move.getMovesFrom());
-    return Optional.of(new Problem(ProblemKind.ZONE_MOVE, message).inZone(zone));
+    var cause = phase.failure().isEmpty() ? "" : "; the last attempt failed: " + phase.failure();
+    return Optional.of(new Problem(ProblemKind.ZONE_MOVE, message + cause).inZone(zone));
   }
 }

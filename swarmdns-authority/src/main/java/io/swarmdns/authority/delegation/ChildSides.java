@@ -154,9 +154,8 @@ public record ChildSides(ParentZones parents) {
   /// its twins in views that lack a DS RRset of their own, and the zones that it fails to delegate.
   private Stream<ZoneId> endangered(ZoneId child, GroupContext group, Settings now) {
     var twins =
-        now.views().stream()
-            .map(view -> new ZoneId(child.origin(), view.getName()))
-            .filter(twin -> child.isInDefaultView() && parents.sides().locator().isKnown(twin))
+        now.twins(child).stream()
+            .filter(twin -> parents.sides().locator().isKnown(twin))
             .filter(twin ->
                 !group.state().isOverlay(twin) && !new DelegationSettings(now).maintainsDs(twin));
     return Stream.concat(twins, parents.undelegatedChildren(child));

@@ -6,7 +6,6 @@ import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.HistoryRecord.Source;
 import io.swarmdns.proto.Refused.Kind;
-import io.swarmdns.proto.View;
 import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
@@ -14,7 +13,6 @@ import io.swarmdns.zone.store.EditOperation;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneVersion;
-import java.util.List;
 
 /// Decides whether a zone accepts an edit from a given source. Edits are restricted in three cases:
 /// the zone's data comes from a zone file or a primary server, the whole zone is being signed, or
@@ -96,11 +94,7 @@ record EditPolicy(GroupContents state) {
   /// The zones in views may be overlays that are still following their base zone.
   private void checkNotMoving(ZoneId zone) throws ChangesetRefused {
     var cluster = state.clusterSettings();
-    boolean isMoving = cluster.isMoving(zone);
-    for (var view : zone.isInDefaultView() ? cluster.views() : List.<View>of()) {
-      isMoving |= cluster.isMoving(new ZoneId(zone.origin(), view.getName()));
-    }
-    if (isMoving) {
+    if (cluster.isMoving(zone) || cluster.twins(zone).stream().anyMatch(cluster::isMoving)) {
       throw new ChangesetRefused(ZoneMessages.moving(zone));
     }
   }

@@ -68,8 +68,7 @@ public final class ZoneTakeover {
     if (scope.all() || !isPublicBase) {
       return Optional.empty();
     }
-    for (var view : settings.views()) {
-      var twin = new ZoneId(zone.origin(), view.getName());
+    for (var twin : settings.twins(zone)) {
       boolean isExposed = state.existsInAnyGroup(twin) && !isPrivate(twin) && isHidden(scope, twin);
       if (isExposed && mayBeOverlayWithOverrides(twin)) {
         return rejection(zone, "make this zone private");

@@ -221,6 +221,14 @@ public final class Settings {
     return get(Kind.PRIVATE_ZONE, zone).isPresent();
   }
 
+  /// Returns the zones that have the origin of a zone of the default view in the other views,
+  /// whether or not they exist. A zone in a view has no twins.
+  public List<ZoneId> twins(ZoneId zone) {
+    return zone.isInDefaultView()
+        ? views().stream().map(view -> new ZoneId(zone.origin(), view.getName())).toList()
+        : List.of();
+  }
+
   /// Returns the views in the order in which they are matched.
   public List<View> views() {
     return all(Kind.VIEW).stream()

@@ -33,6 +33,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -279,9 +280,12 @@ public final class GroupState extends GroupContents implements LogStateMachine {
     return ledger.find(request);
   }
 
-  /// Returns the outcomes that must move with a zone to another placement group.
-  public MovedOutcomes outcomesOf(ZoneId zone) {
-    return ledger.outcomesOf(zone.toString());
+  /// Returns the outcomes that another placement group needs before it receives the requests for
+  /// these zones, as one part per log entry.
+  public List<MovedOutcomes> outcomesOf(Collection<ZoneId> moved) {
+    return clusterSettings().featureLevel() < FeatureLevel.DRIVEN_MOVES || moved.isEmpty()
+        ? List.of()
+        : ledger.outcomesOf(moved.stream().map(ZoneId::toString).collect(Collectors.toSet()));
   }
 
   /// The log timestamp up to which the outcomes of requests might have been discarded.

@@ -223,9 +223,9 @@ public final class PlannedZones implements AutoCloseable {
   /// Lets the overlays follow their planned base zones, as a proposal would. Reads the whole zones.
   public void addInheritance() {
     for (var base : zones()) {
-      if (base.id().isInDefaultView() && base.exists(Side.AFTER)) {
-        for (var view : state.clusterSettings().views()) {
-          inherit(base, new ZoneId(base.id().origin(), view.getName()));
+      if (base.exists(Side.AFTER)) {
+        for (var twin : state.clusterSettings().twins(base.id())) {
+          inherit(base, twin);
         }
       }
     }
@@ -319,9 +319,7 @@ public final class PlannedZones implements AutoCloseable {
 
   /// Returns the overlays that change only because they follow the given zone.
   public List<ZoneId> overlaysFollowing(ZoneId base) {
-    return state.clusterSettings().views().stream()
-        .filter(_ -> base.isInDefaultView())
-        .map(view -> new ZoneId(base.origin(), view.getName()))
+    return state.clusterSettings().twins(base).stream()
         .filter(id -> find(id).filter(zone -> zone.kind() == Kind.INHERITED).isPresent())
         .toList();
   }

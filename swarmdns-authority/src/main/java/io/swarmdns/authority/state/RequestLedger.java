@@ -5,11 +5,14 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.swarmdns.proto.MovedOutcomes;
 import io.swarmdns.proto.RequestOutcome;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Records the outcomes of recent requests, so that a retried request is not applied twice.
@@ -23,6 +26,9 @@ public final class RequestLedger {
 
   /// How long the outcome of a request is kept.
   public static final long RETENTION_MILLIS = 10 * 60_000L;
+
+  /// The size at which moved outcomes continue in another log entry.
+  private static final int PART_BYTES_MAX = 64 << 10;
 
   private final SequencedMap<ByteString, Outcome> byRequest = new LinkedHashMap<>();
   private long forgottenUntilMillis;
@@ -47,10 +53,7 @@ public final class RequestLedger {
     }
 
     static Outcome of(RequestOutcome.Builder message) {
-      long zoneBits = 0;
-      for (var zone : zones(message)) {
-        zoneBits |= bit(zone);
-      }
+      long zoneBits = bits(zones(message));
       long timeMillis = message.getTimeMillis();
       return new Outcome(
           timeMillis, zoneBits, message.clearRequestId().clearTimeMillis().build().toByteString());
@@ -88,23 +91,37 @@ public final class RequestLedger {
     return zones;
   }
 
-  private static long bit(String zone) {
-    return 1L << Math.floorMod(zone.hashCode(), Long.SIZE);
+  private static long bits(Collection<String> zones) {
+    long bits = 0;
+    for (var zone : zones) {
+      bits |= 1L << Math.floorMod(zone.hashCode(), Long.SIZE);
+    }
+    return bits;
   }
 
-  /// Returns the outcomes of the requests that a zone has accepted, for its next placement group.
-  synchronized MovedOutcomes outcomesOf(String zone) {
-    var moved = MovedOutcomes.newBuilder().setForgottenUntilMillis(forgottenUntilMillis);
-    long bit = bit(zone);
-    byRequest.forEach((request, outcome) -> {
-      if ((outcome.zoneBits() & bit) != 0) {
-        var message = outcome.message();
-        if (zones(message).contains(zone)) {
-          moved.addOutcomes(message.setRequestId(request));
-        }
+  /// Returns the outcomes of the requests that some zones have accepted, for another placement
+  /// group. There is at least one part, and each part needs its own log entry.
+  synchronized List<MovedOutcomes> outcomesOf(Set<String> zones) {
+    long bits = bits(zones);
+    var parts = new ArrayList<MovedOutcomes>();
+    var part = MovedOutcomes.newBuilder().setForgottenUntilMillis(forgottenUntilMillis);
+    int bytes = 0;
+    for (var entry : byRequest.entrySet()) {
+      var message = (entry.getValue().zoneBits() & bits) == 0 ? null : entry.getValue().message();
+      if (message == null || Collections.disjoint(zones, zones(message))) {
+        continue;
       }
-    });
-    return moved.build();
+      if (bytes >= PART_BYTES_MAX) {
+        parts.add(part.build());
+        part.clearOutcomes();
+        bytes = 0;
+      }
+      var outcome = message.setRequestId(entry.getKey()).build();
+      part.addOutcomes(outcome);
+      bytes += outcome.getSerializedSize();
+    }
+    parts.add(part.build());
+    return parts;
   }
 
   /// Adds the outcomes of another placement group as outcomes of the given log entry, because a

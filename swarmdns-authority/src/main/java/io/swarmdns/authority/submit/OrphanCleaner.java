@@ -100,11 +100,9 @@ public final class OrphanCleaner {
   private void clear(Orphans.Orphan orphan) throws InterruptedException {
     // A failed repair is retried at the next check.
     switch (orphan) {
-      case Orphans.UnusedName(var zone, var placed) -> {
-        var names = new ZoneNameRegistry(group, rootGroup, clusterSettings);
-        clusterSettings.tryChange(
-            author, now -> names.releaseChange(now, List.of(zone), (_, it) -> it.equals(placed)));
-      }
+      case Orphans.UnusedName(var zone, var placed) ->
+          new ZoneNameRegistry(group, rootGroup, clusterSettings)
+              .release(author, List.of(zone), (_, it) -> it.equals(placed));
       case Orphans.UnpublishedZone(var zone, var placed) ->
           clusterSettings.tryChange(
               author, now -> ZoneNameRegistry.publishChange(now, List.of(zone), placed::equals));

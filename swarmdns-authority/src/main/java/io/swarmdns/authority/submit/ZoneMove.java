@@ -219,9 +219,7 @@ public final class ZoneMove {
   private Optional<Refused> release(String author, ZoneId zone, PlacedZone seen, GroupContext group)
       throws InterruptedException {
     var names = new ZoneNameRegistry(group, context.rootGroup(), settings);
-    var outcome =
-        settings.tryChange(
-            author, now -> names.releaseChange(now, List.of(zone), (_, it) -> it.equals(seen)));
+    var outcome = names.release(author, List.of(zone), (_, it) -> it.equals(seen));
     return outcome instanceof SettingsWriter.Outcome.Failed failed
         ? Optional.of(failed.retryable(zone, "cannot release the name of the deleted zone"))
         : names.lifetimes().reconcile(author, zone);

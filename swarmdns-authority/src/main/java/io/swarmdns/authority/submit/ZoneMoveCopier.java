@@ -3,10 +3,8 @@ package io.swarmdns.authority.submit;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.AutomaticChanges;
 import io.swarmdns.proto.HistoryRecord;
-import io.swarmdns.proto.MovedOutcomes;
 import io.swarmdns.proto.PlacedZone;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.Setting;
@@ -39,9 +37,6 @@ record ZoneMoveCopier(ZoneMove.MoveContext context) {
   /// How long the old copy is kept after every node knows the new location, so that queries already
   /// in flight can be answered.
   private static final Duration GRACE_PERIOD = Duration.ofSeconds(1);
-
-  /// The size at which the outcomes of requests continue in another log entry.
-  private static final int OUTCOME_BYTES_MAX = 64 << 10;
 
   private static Setting mark(ZoneId zone, PlacedZone move) {
     return ZoneNameRegistry.setting(zone, PlacedZone.newBuilder().setMove(move.getMove()).build());
@@ -118,25 +113,12 @@ record ZoneMoveCopier(ZoneMove.MoveContext context) {
     if (rejection.isEmpty()) {
       rejection = copyContent(author, zone, move, source);
     }
-    if (rejection.isEmpty() && context.cluster().featureLevel() >= FeatureLevel.DRIVEN_MOVES) {
-      rejection = copyOutcomes(author, zone, move.getMovesTo(), source.state().outcomesOf(zone));
-    }
-    return rejection;
-  }
-
-  private Optional<Refused> copyOutcomes(String author, ZoneId zone, int target, MovedOutcomes all)
-      throws InterruptedException {
-    var outcomes = all.getOutcomesList().iterator();
-    Optional<Refused> rejection;
-    do {
-      var part = MovedOutcomes.newBuilder().setForgottenUntilMillis(all.getForgottenUntilMillis());
-      for (int bytes = 0; bytes < OUTCOME_BYTES_MAX && outcomes.hasNext(); ) {
-        var outcome = outcomes.next();
-        part.addOutcomes(outcome);
-        bytes += outcome.getSerializedSize();
+    for (var part : source.state().outcomesOf(List.of(zone))) {
+      if (rejection.isEmpty()) {
+        var change = SettingsChange.newBuilder().addMovedOutcomes(part);
+        rejection = change(author, zone, move.getMovesTo(), change);
       }
-      rejection = change(author, zone, target, SettingsChange.newBuilder().addMovedOutcomes(part));
-    } while (rejection.isEmpty() && outcomes.hasNext());
+    }
     return rejection;
   }
 

@@ -6,6 +6,7 @@ import io.swarmdns.authority.settings.DeletedZoneKeys;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.DeletedZoneSerials;
 import io.swarmdns.authority.state.ZoneMessages;
+import io.swarmdns.proto.MovedOutcomes;
 import io.swarmdns.proto.PlacedZone;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.Setting;
@@ -35,7 +36,9 @@ import org.slf4j.LoggerFactory;
 /// While a zone is being created, the reservation records the ID of the creating request, so that a
 /// retry of that request can use the reservation. Other nodes do not relay queries for the zone
 /// until the creation is complete. If a node fails partway, [OrphanCleaner] cleans up later.
-/// Thread-safe.
+///
+/// A retry goes to the group that has the zone's name at that time, so the outcomes of requests
+/// follow the name: to group 0 at its release, and from there at its next reservation. Thread-safe.
 ///
 /// @param rootGroup placement group 0
 /// @param settings the writer for the cluster-wide settings
@@ -203,8 +206,7 @@ public record ZoneNameRegistry(
         // created again in the meantime.
         if (!repeated && !change.removed().isEmpty()) {
           // The release stores the last serials, which are known once the deletion is applied.
-          new SettingsWriter(group.leader(), group.state(), group.log(), settings.random())
-              .awaitApplied(index);
+          groupSettings().awaitApplied(index);
           release(
               change.author(), removedZones(zones), (zone, now) -> now.equals(before.get(zone)));
         }
@@ -317,16 +319,9 @@ public record ZoneNameRegistry(
         return follows;
       }
     }
-    if (settings.tryChange(change.author(), now -> reserveChange(now, change))
-        instanceof SettingsWriter.Outcome.Failed(var kind, var reason)) {
-      // If the outcome of the reservation is unknown, report a retryable error. A retry of the same
-      // request finds the reservation or makes it again.
-      return Optional.of(
-          Refusals.of(
-              kind == Refused.Kind.KIND_UNSPECIFIED ? Refused.Kind.NO_LEADER : kind,
-              ZoneId.of(DomainName.ROOT),
-              reason,
-              ""));
+    var failure = retryable(settings.tryChange(change.author(), now -> reserveChange(now, change)));
+    if (failure.isPresent()) {
+      return failure;
     }
     for (var zone : change.created()) {
       // Check group 0 for a zone of the same name. Any such zone that was created before the
@@ -342,7 +337,35 @@ public record ZoneNameRegistry(
                 ""));
       }
     }
-    return Optional.empty();
+    var reused =
+        change.created().stream()
+            .filter(zone -> group.state().deletedSerial(zone).isPresent())
+            .toList();
+    return retryable(adopt(groupSettings(), change.author(), rootGroup.state().outcomesOf(reused)));
+  }
+
+  /// If the outcome is unknown, a retry of the same request finds the change or makes it again.
+  private static Optional<Refused> retryable(SettingsWriter.Outcome outcome) {
+    return outcome instanceof SettingsWriter.Outcome.Failed failed
+        ? Optional.of(
+            failed.retryable(ZoneId.of(DomainName.ROOT), "cannot reserve the zone's name"))
+        : Optional.empty();
+  }
+
+  private SettingsWriter groupSettings() {
+    return new SettingsWriter(group.leader(), group.state(), group.log(), settings.random());
+  }
+
+  private static SettingsWriter.Outcome adopt(
+      SettingsWriter target, String author, List<MovedOutcomes> parts) throws InterruptedException {
+    for (var part : parts) {
+      var change = SettingsChange.newBuilder().addMovedOutcomes(part);
+      if (target.tryChange(author, _ -> Optional.of(change))
+          instanceof SettingsWriter.Outcome.Failed failed) {
+        return failed;
+      }
+    }
+    return new SettingsWriter.Outcome.Committed();
   }
 
   private Optional<SettingsChange.Builder> reserveChange(Settings now, NameChange change) {
@@ -361,17 +384,28 @@ public record ZoneNameRegistry(
 
   /// Releases reserved names. If this fails, [OrphanCleaner] releases the names later. If a move
   /// has begun since a zone's deletion, the [ZoneMove] releases the name.
-  private void release(
+  SettingsWriter.Outcome release(
       String author, Collection<ZoneId> zones, BiPredicate<ZoneId, PlacedZone> ours)
       throws InterruptedException {
-    if (!zones.isEmpty()) {
-      settings.tryChange(author, now -> releaseChange(now, zones, ours));
+    if (zones.isEmpty()) {
+      return new SettingsWriter.Outcome.Committed();
     }
+    var deleted = zones.stream().filter(id -> group.state().deletedZone(id).isPresent()).toList();
+    var parts = group.state().outcomesOf(deleted);
+    // The only part usually shares the entry of the release.
+    int separate = Math.max(0, parts.size() - 1);
+    if (adopt(settings, author, parts.subList(0, separate))
+        instanceof SettingsWriter.Outcome.Failed failed) {
+      return failed;
+    }
+    var last = parts.subList(separate, parts.size());
+    return settings.tryChange(
+        author, now -> releaseChange(now, zones, ours).map(it -> it.addAllMovedOutcomes(last)));
   }
 
   /// Builds the settings change that releases zone names, and stores the last serials of deleted
   /// zones.
-  Optional<SettingsChange.Builder> releaseChange(
+  private Optional<SettingsChange.Builder> releaseChange(
       Settings now, Collection<ZoneId> zones, BiPredicate<ZoneId, PlacedZone> ours) {
     var next = SettingsChange.newBuilder();
     for (var id : zones) {

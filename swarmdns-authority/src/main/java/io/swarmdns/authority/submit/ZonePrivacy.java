@@ -55,7 +55,8 @@ public record ZonePrivacy(GroupContext group, SettingsWriter settings) {
   }
 
   /// Makes a zone private. A secondary zone that awaits its first transfer gets its mark then, and
-  /// a moving zone gets its mark when it has arrived.
+  /// a moving zone gets its mark when it has arrived. If the leader lacks the setting, which is
+  /// also reported as `MOVING`, [OrphanCleaner] adds the mark. The setting suffices meanwhile.
   public EditOutcome makePrivate(String author, ZoneId zone) throws InterruptedException {
     var failure = addSetting(author, zone);
     if (failure.isPresent()) {
@@ -78,7 +79,7 @@ public record ZonePrivacy(GroupContext group, SettingsWriter settings) {
 
   public EditOutcome makePublic(String author, ZoneId zone) throws InterruptedException {
     if (cluster().isMoving(zone)) { // The move would take the zone for an incomplete private one.
-      return new EditOutcome.Rejected(ZoneMessages.moving(zone));
+      return isPrivate(zone) ? new EditOutcome.Rejected(ZoneMessages.moving(zone)) : unchanged();
     }
     var outcome = submit(request(author, "made public", zone).setPrivate(false), zone);
     var failure =

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /// Tests eviction from the request ledger, and the time up to which the ledger reports outcomes as
@@ -52,10 +53,11 @@ class RequestLedgerTest {
       put(i, 1_000_000);
     }
     var target = new RequestLedger();
-    target.adopt(ledger.outcomesOf("zone7."), 5, 1_000_001);
+    target.adopt(ledger.outcomesOf(Set.of("zone7.")).getFirst(), 5, 1_000_001);
     assertEquals(List.of(id(7), id(107), id(207)), List.copyOf(target.all().keySet()));
     assertEquals(5, target.find(id(107)).orElseThrow().index());
-    assertEquals(3, target.outcomesOf("zone7.").getOutcomesCount(), "a second move");
+    assertEquals(
+        3, target.outcomesOf(Set.of("zone7.")).getFirst().getOutcomesCount(), "a second move");
   }
 
   @Test
@@ -63,7 +65,7 @@ class RequestLedgerTest {
     put(1, 1_000_000);
     put(2, 2_000_000);
     var target = new RequestLedger();
-    target.adopt(ledger.outcomesOf("zone1."), 5, 2_000_001);
+    target.adopt(ledger.outcomesOf(Set.of("zone1.")).getFirst(), 5, 2_000_001);
     assertEquals(1_000_000, target.forgottenUntilMillis());
     var restored = new RequestLedger();
     restored.replaceBy(target.all(), target.forgottenUntilMillis());

@@ -337,7 +337,9 @@ final class LogValidator {
     }
     DurableFiles.createDirectories(directory.current());
     MetaFile.write(directory.meta(), repaired);
-    repairs.add("rebuilt the term and vote file with term " + repaired.term());
+    if (stored.isEmpty()) { // An outdated file is normal after a power failure.
+      repairs.add("rebuilt the term and vote file with term " + repaired.term());
+    }
   }
 
   private static boolean isSoleVoterOrListener(String peerId, Set<LogMember> members) {

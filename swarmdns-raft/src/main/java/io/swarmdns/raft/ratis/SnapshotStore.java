@@ -148,8 +148,8 @@ final class SnapshotStore implements StateMachineStorage {
     return written.at(path);
   }
 
-  /// Prepares the installation of the snapshots that Ratis has received. Each is in a temporary
-  /// directory of its own.
+  /// Prepares the installation of the snapshots that Ratis has received. Each snapshot has a
+  /// separate temporary directory.
   void syncReceived() throws IOException {
     StrayFiles.clearSnapshots(directory);
     DurableFiles.createDirectories(directory.temporary());

@@ -116,10 +116,8 @@ record CommitWarnings(AdminContext context, GroupContext group, NameLookups look
       } else {
         return false;
       }
-      if (id.isInDefaultView()) {
-        for (var view : context.clusterSettings().views()) {
-          addOverlay(plan, request, new ZoneId(id.origin(), view.getName()), step);
-        }
+      for (var twin : context.clusterSettings().twins(id)) {
+        addOverlay(plan, request, twin, step);
       }
       return true;
     }

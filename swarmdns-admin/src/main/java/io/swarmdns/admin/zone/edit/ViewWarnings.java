@@ -283,9 +283,7 @@ public record ViewWarnings(AdminContext context) {
   }
 
   private Stream<ZoneId> twins(ZoneId id) {
-    return context.clusterSettings().views().stream()
-        .map(view -> new ZoneId(id.origin(), view.getName()))
-        .filter(twin -> id.isInDefaultView() && context.locator().isKnown(twin));
+    return context.clusterSettings().twins(id).stream().filter(context.locator()::isKnown);
   }
 
   /// Returns the recently deleted zones whose views inherit another zone instead.
