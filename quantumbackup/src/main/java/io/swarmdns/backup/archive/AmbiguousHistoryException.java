@@ -1,11 +1,9 @@
 package io.swarmdns.backup.archive;
 
-import io.swarmdns.system.Internal;
 import java.io.IOException;
 
 /// Thrown if the vaults contain several histories of a placement group, and the operator must
 /// select one.
-@Internal
 public final class AmbiguousHistoryException extends IOException {
   private static final long serialVersionUID = 1L;
 

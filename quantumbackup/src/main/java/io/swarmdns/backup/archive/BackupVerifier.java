@@ -6,7 +6,6 @@ import io.swarmdns.proto.BackupPoint;
 import io.swarmdns.proto.JournalEntry;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.system.ExceptionText;
-import io.swarmdns.system.Internal;
 import io.swarmdns.system.Plural;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -22,7 +21,6 @@ import java.util.function.Consumer;
 /// Reads every backup in some vaults with a recipient's key, for `swarmctl backup verify`. Of the
 /// objects that were encrypted for other recipients, only the presence, the signatures and the
 /// hashes are verified. Not thread-safe.
-@Internal
 public final class BackupVerifier {
   private static final int OBJECT_BYTES_MAX = Integer.MAX_VALUE - 9;
 

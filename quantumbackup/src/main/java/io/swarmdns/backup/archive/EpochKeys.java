@@ -3,7 +3,6 @@ package io.swarmdns.backup.archive;
 import com.google.protobuf.ByteString;
 import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.vault.Vault;
-import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashMap;
@@ -57,7 +56,6 @@ public final class EpochKeys {
   }
 
   /// Returns whether a requested key was intact, but not wrapped for this recipient.
-  @Internal
   public boolean hasMetOtherRecipients() {
     return hasMetOtherRecipients;
   }

@@ -12,7 +12,6 @@ import io.swarmdns.proto.BackupPoint;
 import io.swarmdns.proto.SignedPoint;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.system.ExceptionText;
-import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -101,7 +100,6 @@ public final class FilePoints {
   /// Returns the newest intact restore point of a node's files.
   ///
   /// @param refused receives a message for each newer restore point that is damaged or unreadable
-  @Internal
   public static Optional<BackupPoint> newest(
       Vault vault, String node, long untilMillis, SignerKeys signer, List<String> refused)
       throws IOException {

@@ -10,7 +10,6 @@ import io.swarmdns.proto.BackupPoint;
 import io.swarmdns.proto.JournalSegment;
 import io.swarmdns.proto.Lineage;
 import io.swarmdns.proto.SignerKeys;
-import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,7 +30,6 @@ import java.util.stream.Collectors;
 /// @param selection the branch IDs that the operator has given for this group
 /// @param unusablePoints the damaged or unreadable restore points that are newer than all intact
 ///   ones, oldest first
-@Internal
 public record GroupHistory(
     int group,
     Branch branch,

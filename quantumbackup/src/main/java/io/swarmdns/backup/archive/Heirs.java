@@ -8,7 +8,6 @@ import io.swarmdns.proto.EpochKey;
 import io.swarmdns.proto.SignedPoint;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.proto.Succession;
-import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -56,7 +55,6 @@ public final class Heirs {
 
   /// Creates one proof for each set of recipients among the epochs that a restore has opened. A
   /// recipient who was added after the restore point can decrypt only the journal's epochs.
-  @Internal
   public static List<Succession> proveForAll(Vault vault, EpochKeys keys, SignerKeys next)
       throws IOException {
     var proofs = new LinkedHashMap<Set<ByteString>, Succession>();
@@ -104,7 +102,6 @@ public final class Heirs {
   /// cluster has no backups yet, the result is the identity itself.
   ///
   /// @throws IOException if the identity does not trust the cluster
-  @Internal
   public static BackupIdentity trusting(ByteString cluster, Vault vault, BackupIdentity identity)
       throws IOException {
     if (identity.signer().getSwarm().equals(cluster)) {

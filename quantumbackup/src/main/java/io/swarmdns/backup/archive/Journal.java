@@ -15,7 +15,6 @@ import io.swarmdns.proto.JournalEntry;
 import io.swarmdns.proto.JournalSegment;
 import io.swarmdns.proto.SignedPoint;
 import io.swarmdns.proto.SignerKeys;
-import io.swarmdns.system.Internal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -75,7 +74,6 @@ public final class Journal {
   /// Like [#add], for a segment that can name its history.
   ///
   /// @param header the segment's group, term, indexes, lineage and link
-  @Internal
   public static ObjectName addLinked(
       Vault vault,
       Epoch epoch,
@@ -107,7 +105,6 @@ public final class Journal {
   }
 
   /// Returns the object name of a segment.
-  @Internal
   public static ObjectName name(JournalSegment segment) {
     var last = Lineages.end(segment.getLineage()).toBuilder().setIndex(segment.getLast()).build();
     return ObjectName.ofJournal(segment.getGroup(), segment.getTerm(), segment.getAfter(), last);

@@ -8,7 +8,6 @@ import io.swarmdns.proto.JournalEntry;
 import io.swarmdns.proto.JournalSegment;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.system.ExceptionText;
-import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.Comparator;
@@ -19,7 +18,6 @@ import java.util.function.Function;
 
 /// Reads the journal segments of one history in log order, and checks the link between each segment
 /// and its predecessor.
-@Internal
 public record JournalReader(Vault vault, List<ObjectName> segments, SignerKeys signer) {
   /// A verified and decrypted segment.
   ///

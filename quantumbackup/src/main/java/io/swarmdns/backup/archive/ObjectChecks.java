@@ -3,7 +3,6 @@ package io.swarmdns.backup.archive;
 import io.swarmdns.backup.vault.JoinedVault;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.proto.SignerKeys;
-import io.swarmdns.system.Internal;
 import java.io.IOException;
 
 /// Distinguishes intact copies of backup objects from damaged copies. An object is verified by the
@@ -21,7 +20,6 @@ public record ObjectChecks(SignerKeys signer) implements JoinedVault.Check {
     }
   }
 
-  @Internal
   @Override
   public boolean isForeign(ObjectName name, byte[] bytes) {
     return ObjectOwner.isForeign(name, bytes, signer);

@@ -3,11 +3,9 @@ package io.swarmdns.backup.archive;
 import com.google.protobuf.ByteString;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.proto.SignerKeys;
-import io.swarmdns.system.Internal;
 
 /// The owner of a stored object, at a top level that clusters of earlier releases can share. The
 /// verifier and every restore use this one rule, so both skip the same objects.
-@Internal
 public enum ObjectOwner {
   /// Nothing in the object indicates another cluster. The object may be damaged.
   OWN,

@@ -10,7 +10,6 @@ import io.swarmdns.proto.BackupPoint;
 import io.swarmdns.proto.Lineage;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.system.ExceptionText;
-import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -67,7 +66,6 @@ public final class Points {
   /// Stores a restore point that names its history.
   ///
   /// @param lineage ends at the index of `state`; empty for an unlinked restore point
-  @Internal
   public static ByteString add(
       Vault vault,
       Epoch epoch,

@@ -9,7 +9,6 @@ import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.backup.vault.VaultPlace;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.system.ExceptionText;
-import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,7 +24,6 @@ import java.util.concurrent.atomic.AtomicLong;
 /// A cluster is selected automatically only if it is the sole trusted one, and if every other
 /// cluster is known not to be its heir. Otherwise damage to an heir's objects would make a restore
 /// return the former cluster's outdated data. Not thread-safe.
-@Internal
 public final class SavedClusters {
   private final List<PartSurvey> parts;
   private final BackupIdentity identity;

@@ -13,7 +13,6 @@ import io.swarmdns.proto.JournalSegment;
 import io.swarmdns.proto.Lineage;
 import io.swarmdns.proto.SignedPoint;
 import io.swarmdns.proto.SignerKeys;
-import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.OptionalInt;
@@ -39,7 +38,6 @@ public final class StoredContents implements Contents {
   }
 
   /// Returns whether a signed object claims to belong to a cluster. The object may be truncated.
-  @Internal
   public static boolean claims(ObjectName name, byte[] bytes, ByteString cluster) {
     return offsetOfClusterId(name, bytes, cluster.size()).stream()
         .anyMatch(offset -> ByteString.copyFrom(bytes, offset, cluster.size()).equals(cluster));
@@ -82,7 +80,6 @@ public final class StoredContents implements Contents {
     }
   }
 
-  @Internal
   @Override
   public Lineage lineage(ObjectName name, byte[] bytes) throws IOException {
     var content = SignedPoint.parseFrom(bytes).getPoint();
@@ -96,7 +93,6 @@ public final class StoredContents implements Contents {
     return lineage;
   }
 
-  @Internal
   @Override
   public PointDates dates(byte[] point) throws IOException {
     return PointDates.of(BackupPoint.parseFrom(SignedPoint.parseFrom(point).getPoint()));

@@ -1,12 +1,10 @@
 package io.swarmdns.backup.archive;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.system.NodeClock;
 
 /// Finds the end of the state at a time, in a history whose dates can be wrong. The state normally
 /// ends before the first later date. If the clock was then set back, and came closer to the limit,
 /// that date was wrong. Not thread-safe.
-@Internal
 public final class TimeLimit {
   /// The clocks of two leaders can differ by this much without either being wrong.
   private static final long SKEW_MAX_MILLIS = NodeClock.SKEW_MAX.toMillis();

@@ -7,7 +7,6 @@ import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.proto.BackupPoint;
 import io.swarmdns.proto.JournalEntry;
-import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,7 +25,6 @@ import java.util.stream.Collectors;
 /// Detects forks in backups from below feature level 11, which do not name their history. In one
 /// history, overlapping segments agree, and terms and times do not decrease. A wrong clock can look
 /// like a fork, so the operator decides what to restore.
-@Internal
 public final class UnlinkedHistory {
   /// The suffix of the branch ID that prefers the later of two contradictory objects.
   static final String LATER = "-later";

@@ -10,7 +10,6 @@ import io.swarmdns.proto.JournalEntry;
 import io.swarmdns.proto.JournalSegment;
 import io.swarmdns.proto.SignedPoint;
 import io.swarmdns.proto.SignerKeys;
-import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +18,6 @@ import java.util.Optional;
 
 /// Decrypts the objects of a cluster that fail verification. Anyone who can write to the vault
 /// could have created them, so their content may only be shown to an operator.
-@Internal
 public record UnverifiedBackups(Vault vault, BackupIdentity identity) {
 
   /// Returns the cluster's objects with this prefix that no trusted signer has signed. Malformed

@@ -3,7 +3,6 @@ package io.swarmdns.backup.care;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.proto.SignerKeys;
-import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -43,7 +42,6 @@ public record Scrub(DirectoryVault vault, SignerKeys signer, Pace pace) {
   }
 
   /// Records the time of a complete read.
-  @Internal
   public static void record(DirectoryVault vault, Instant time) throws IOException {
     Files.setLastModifiedTime(
         Files.write(vault.directory().resolve(STAMP), new byte[0]), FileTime.from(time));

@@ -7,7 +7,6 @@ import io.swarmdns.backup.vault.Retention;
 import io.swarmdns.backup.vault.RetentionPolicy;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.proto.SignerKeys;
-import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +24,6 @@ import java.util.stream.Collectors;
 /// A damaged object stays in place until a verified copy replaces it, so that a restore notices the
 /// damage. An unreadable object is replaced only after a lasting I/O error ([ReadFailures]).
 /// Objects that may be foreign are never overwritten.
-@Internal
 public final class VaultVerifier {
   private final OwnVault vault;
   private final SignerKeys signer;

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.proto.RecipientSecret;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.proto.WrappedKey;
-import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.Collection;
@@ -51,7 +50,6 @@ public final class BackupIdentity {
   /// Returns an identity that also trusts the signers with these fingerprints.
   ///
   /// @throws IOException if a fingerprint is malformed
-  @Internal
   public BackupIdentity alsoTrusting(List<String> fingerprints) throws IOException {
     var trusted = signer.toBuilder();
     for (var fingerprint : fingerprints) {

@@ -3,7 +3,6 @@ package io.swarmdns.backup.keys;
 import com.google.protobuf.ByteString;
 import io.swarmdns.proto.SignedPoint;
 import io.swarmdns.proto.SignerKeys;
-import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -117,7 +116,6 @@ public final class PointSigner {
   }
 
   /// Returns the Ed25519 public key that is derived from a secret, which identifies the signer.
-  @Internal
   public static ByteString fingerprint(byte[] secret) {
     return ByteString.copyFrom(
         new Ed25519PrivateKeyParameters(seed(secret, "ed25519")).generatePublicKey().getEncoded());

@@ -1,14 +1,12 @@
 package io.swarmdns.backup.keys;
 
 import io.swarmdns.proto.WrappedKey;
-import io.swarmdns.system.Internal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
 /// Wraps the secret that encrypts a cluster's private keys, so that backup recipients can recover
 /// it.
-@Internal
 public final class SealEscrow {
   private static final byte[] CONTEXT = "zone keys".getBytes(StandardCharsets.US_ASCII);
 

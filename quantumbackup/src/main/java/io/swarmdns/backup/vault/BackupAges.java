@@ -1,6 +1,5 @@
 package io.swarmdns.backup.vault;
 
-import io.swarmdns.system.Internal;
 import java.time.Duration;
 import java.util.function.LongBinaryOperator;
 
@@ -9,7 +8,6 @@ import java.util.function.LongBinaryOperator;
 /// @param nowSeconds the current time on this scale
 /// @param calendarSeconds the current time by the local clock
 /// @param createdMillis converts a restore point's retention time and calendar time to this scale
-@Internal
 public record BackupAges(long nowSeconds, long calendarSeconds, LongBinaryOperator createdMillis) {
   private static final long SKEW_MAX_SECONDS = Duration.ofHours(1).toSeconds();
 

@@ -2,7 +2,6 @@ package io.swarmdns.backup.vault;
 
 import io.swarmdns.proto.HistoryPosition;
 import io.swarmdns.proto.Lineage;
-import io.swarmdns.system.Internal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -21,7 +20,6 @@ import java.util.stream.Stream;
 /// @param spans the known spans of the history, by span ID
 /// @param recovery the history's last recovery, or the default instance
 /// @param unreadable the segments that may continue the branch, but cannot be read
-@Internal
 public record Branch(
     List<Member> members,
     Map<Long, Lineage.Span> spans,

@@ -3,7 +3,6 @@ package io.swarmdns.backup.vault;
 import io.swarmdns.backup.vault.Branch.Member;
 import io.swarmdns.proto.HistoryPosition;
 import io.swarmdns.proto.Lineage;
-import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,7 +17,6 @@ import java.util.Set;
 /// Divides the restore points and journal segments of one placement group into [Branch]es. The name
 /// of a segment includes its position, so only the last segment of each branch is read, and nothing
 /// is decrypted. Not thread-safe.
-@Internal
 public final class BranchFinder {
   private static final Comparator<Member> BY_INDEX =
       Comparator.comparingLong(member -> member.position().getIndex());

@@ -1,7 +1,6 @@
 package io.swarmdns.backup.vault;
 
 import io.swarmdns.proto.Lineage;
-import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.util.List;
 
@@ -30,13 +29,11 @@ public interface Contents {
   /// object.
   ///
   /// @throws IOException if the bytes cannot be parsed
-  @Internal
   default Lineage lineage(ObjectName name, byte[] bytes) throws IOException {
     return Lineage.getDefaultInstance();
   }
 
   /// Returns the dates of a stored restore point.
-  @Internal
   default PointDates dates(byte[] point) throws IOException {
     return PointDates.NONE;
   }

@@ -1,10 +1,8 @@
 package io.swarmdns.backup.vault;
 
-import io.swarmdns.system.Internal;
 import java.io.IOException;
 
 /// Thrown when an object was read completely, and does not match the hash in its name.
-@Internal
 public final class DamagedObjectException extends IOException {
   private static final long serialVersionUID = 1;
 

@@ -2,7 +2,6 @@ package io.swarmdns.backup.vault;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.system.DurableFiles;
-import io.swarmdns.system.Internal;
 import io.swarmdns.system.PageCache;
 import io.swarmdns.system.WritableDirectories;
 import java.io.IOException;
@@ -183,7 +182,6 @@ public final class DirectoryVault extends OwnVault {
     return listing.names(start);
   }
 
-  @Internal
   @Override
   public NavigableMap<ObjectName, ListedObject> listAll() throws IOException {
     var objects = new TreeMap<ObjectName, ListedObject>();
@@ -240,7 +238,6 @@ public final class DirectoryVault extends OwnVault {
     return free > 0 ? free : Files.getFileStore(there).getUsableSpace();
   }
 
-  @Internal
   @Override
   public void checkWritable() throws IOException {
     WritableDirectories.require(directory, 0);
@@ -287,7 +284,6 @@ public final class DirectoryVault extends OwnVault {
   }
 
   /// Returns the quarantined objects as a vault.
-  @Internal
   public DirectoryVault quarantine() {
     return new DirectoryVault(directory.resolve(ASIDE));
   }
@@ -327,7 +323,6 @@ public final class DirectoryVault extends OwnVault {
     }
   }
 
-  @Internal
   @Override
   public void replace(ObjectName name, byte[] bytes) throws IOException {
     name.check(bytes);

@@ -1,6 +1,5 @@
 package io.swarmdns.backup.vault;
 
-import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -11,7 +10,6 @@ import java.util.Optional;
 
 /// Reads the status of files for the backup code. `Files.exists` and its relatives return false
 /// after any I/O error, so that a failing disk or mount would look like an empty one.
-@Internal
 public final class FileStatus {
   private FileStatus() {}
 

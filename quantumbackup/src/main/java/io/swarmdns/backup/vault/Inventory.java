@@ -1,13 +1,11 @@
 package io.swarmdns.backup.vault;
 
-import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
 /// The objects of one cluster in a vault, from a listing without errors. [Retention] deletes no
 /// other object.
-@Internal
 public interface Inventory extends BranchFinder.SegmentReader {
   /// Returns the readable restore points.
   List<RestorePoint> points();

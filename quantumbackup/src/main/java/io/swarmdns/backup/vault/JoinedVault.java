@@ -1,6 +1,5 @@
 package io.swarmdns.backup.vault;
 
-import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
@@ -19,7 +18,6 @@ public record JoinedVault(List<Vault> vaults, Check check) implements Vault {
     boolean isGood(ObjectName name, byte[] bytes);
 
     /// Returns whether an object that is not good belongs to another cluster.
-    @Internal
     default boolean isForeign(ObjectName name, byte[] bytes) {
       return false;
     }

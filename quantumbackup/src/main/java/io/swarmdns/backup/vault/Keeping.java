@@ -1,6 +1,5 @@
 package io.swarmdns.backup.vault;
 
-import io.swarmdns.system.Internal;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -38,7 +37,6 @@ public record Keeping(Duration all, Duration daily, Duration weekly, Duration mo
   }
 
   /// Returns the age at which only the newest restore point is kept.
-  @Internal
   public Duration longest() {
     return Collections.max(List.of(all, daily, weekly, monthly));
   }

@@ -3,11 +3,9 @@ package io.swarmdns.backup.vault;
 import io.swarmdns.proto.HistoryPosition;
 import io.swarmdns.proto.JournalEntry;
 import io.swarmdns.proto.Lineage;
-import io.swarmdns.system.Internal;
 import java.util.stream.Collectors;
 
 /// Functions of a [Lineage], the history of a placement group's log (docs/formats/backup.md).
-@Internal
 public final class Lineages {
   /// The number of spans that an [#excerpt] has beyond the requested ones. They link a journal
   /// segment to an older restore point in a vault that lacks the newest one.

@@ -1,6 +1,5 @@
 package io.swarmdns.backup.vault;
 
-import io.swarmdns.system.Internal;
 import java.util.Set;
 
 /// The attributes that a vault's listing reports for an object.
@@ -8,7 +7,6 @@ import java.util.Set;
 /// @param modifiedMillis the time of the last write, by the vault's clock
 /// @param storageClass the S3 storage class; empty in a directory
 /// @param isHidden whether the object was deleted from a bucket that still has an earlier version
-@Internal
 public record ListedObject(long size, long modifiedMillis, String storageClass, boolean isHidden) {
   private static final Set<String> ARCHIVE_CLASSES = Set.of("GLACIER", "DEEP_ARCHIVE", "ARCHIVE");
 

@@ -3,7 +3,6 @@ package io.swarmdns.backup.vault;
 import com.google.protobuf.ByteString;
 import io.swarmdns.proto.HistoryPosition;
 import io.swarmdns.proto.StoredObject;
-import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -21,7 +20,7 @@ public record ObjectName(String text) implements Comparable<ObjectName> {
   public static final int POINT_BYTES_MAX = 16 << 20;
 
   /// The size limit of any object.
-  @Internal public static final int OBJECT_BYTES_MAX = 1 << 30;
+  public static final int OBJECT_BYTES_MAX = 1 << 30;
 
   private static final Pattern VALID =
       Pattern.compile(
@@ -32,7 +31,7 @@ public record ObjectName(String text) implements Comparable<ObjectName> {
   static final String OBJECTS = "objects/";
   static final String KEYS = "keys/";
   public static final String POINTS = "points/";
-  @Internal public static final String JOURNALS = "journal/";
+  public static final String JOURNALS = "journal/";
 
   /// The prefixes of all names. An object refers only to later kinds, which are stored first, so a
   /// listing in this order never has a reference without its target.
@@ -114,7 +113,6 @@ public record ObjectName(String text) implements Comparable<ObjectName> {
 
   /// Returns the name of a journal segment that ends at a position. Segments of different histories
   /// get different names.
-  @Internal
   public static ObjectName ofJournal(int group, long term, long after, HistoryPosition last) {
     var unlinked = ofJournal(group, term, after, last.getIndex());
     return last.getSpan() == 0
@@ -125,7 +123,6 @@ public record ObjectName(String text) implements Comparable<ObjectName> {
 
   /// Returns the position at which this journal segment ends. The name of an unlinked segment
   /// provides only the index.
-  @Internal
   public HistoryPosition position() {
     String[] fields = text.substring(text.lastIndexOf('/') + 1).split("-", -1);
     var position = HistoryPosition.newBuilder().setIndex(Long.parseLong(fields[1]));

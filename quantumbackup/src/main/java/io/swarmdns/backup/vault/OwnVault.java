@@ -1,6 +1,5 @@
 package io.swarmdns.backup.vault;
 
-import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -10,23 +9,20 @@ import java.util.NavigableMap;
 /// package-private, so that only [Retention] removes objects through this type.
 public abstract sealed class OwnVault implements Vault permits DirectoryVault, S3Vault {
   /// The result of [#lockSeconds] if the credentials may not read the lock period.
-  @Internal public static final long UNKNOWN_LOCK = -1;
+  public static final long UNKNOWN_LOCK = -1;
 
   OwnVault() {}
 
   /// Lists all objects with their attributes.
-  @Internal
   public abstract NavigableMap<ObjectName, ListedObject> listAll() throws IOException;
 
   /// Opens an object without verifying its content. The stream can end early without an error.
   ///
   /// @throws java.nio.file.NoSuchFileException if the object does not exist
   /// @throws java.nio.file.AccessDeniedException if the store refuses to supply the object
-  @Internal
   public abstract InputStream open(ObjectName name) throws IOException;
 
   /// Overwrites a damaged object with a verified copy. After a failure, the object is unchanged.
-  @Internal
   public abstract void replace(ObjectName name, byte[] bytes) throws IOException;
 
   /// Reads at most `bytesMax` bytes from the start of an object, without verifying them.
@@ -55,17 +51,14 @@ public abstract sealed class OwnVault implements Vault permits DirectoryVault, S
 
   /// Returns how long a new object is locked against deletion, in seconds, or 0 if objects are not
   /// locked.
-  @Internal
   public long lockSeconds() throws IOException {
     return 0;
   }
 
   /// Verifies that a new object would be accepted, without storing one.
-  @Internal
   public void checkWritable() throws IOException {}
 
   /// Whether an object is protected against deletion.
-  @Internal
   public enum LockStatus {
     LOCKED,
     UNLOCKED,
@@ -74,7 +67,6 @@ public abstract sealed class OwnVault implements Vault permits DirectoryVault, S
   }
 
   /// @throws java.nio.file.NoSuchFileException if a bucket lacks the object
-  @Internal
   public LockStatus lockStatus(ObjectName name) throws IOException {
     return LockStatus.UNLOCKED;
   }

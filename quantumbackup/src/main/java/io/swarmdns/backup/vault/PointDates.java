@@ -1,13 +1,11 @@
 package io.swarmdns.backup.vault;
 
 import io.swarmdns.proto.BackupPoint;
-import io.swarmdns.system.Internal;
 
 /// The times at which a restore point was created. Its sequence number only orders it.
 ///
 /// @param createdMillis the calendar time, or 0 if the sequence number is that time
 /// @param retentionMillis the cluster's retention time, or 0 if the cluster had none
-@Internal
 public record PointDates(long createdMillis, long retentionMillis) {
   public static final PointDates NONE = new PointDates(0, 0);
 

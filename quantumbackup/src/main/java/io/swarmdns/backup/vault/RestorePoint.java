@@ -1,7 +1,6 @@
 package io.swarmdns.backup.vault;
 
 import io.swarmdns.proto.Lineage;
-import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -10,7 +9,6 @@ import java.util.List;
 ///
 /// @param index the index of the last log entry in the backup; the journal continues from there
 /// @param objects the objects to which the restore point refers
-@Internal
 public record RestorePoint(
     ObjectName name, long index, Lineage lineage, PointDates dates, List<ObjectName> objects) {
   /// Parses a stored restore point, without verifying it.

@@ -1,6 +1,5 @@
 package io.swarmdns.backup.vault;
 
-import io.swarmdns.system.Internal;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,7 +17,6 @@ import java.util.stream.Collectors;
 /// Determines the restore points and journal segments that a retention policy keeps. The policy
 /// applies to each [Branch] separately, so that one history cannot displace another. A segment is
 /// kept if it lies between a kept restore point and the next one of its branch.
-@Internal
 public final class RetainedBackups {
   /// The value of `lockedSinceSeconds` for a vault without locks.
   public static final long UNLOCKED = Long.MAX_VALUE;

@@ -1,7 +1,6 @@
 package io.swarmdns.backup.vault;
 
 import io.swarmdns.proto.Lineage;
-import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
@@ -120,14 +119,12 @@ public final class Retention {
 
   /// Determines which of a cluster's objects to keep. The vault's own clock decides the age of
   /// unreferenced objects, because that clock has dated them.
-  @Internal
   public static Retention look(OwnVault vault, Inventory inventory, RetentionPolicy policy)
       throws IOException {
     return new Retention(vault, inventory, policy, vault.nowSeconds());
   }
 
   /// Returns the restore points that [#apply] deletes.
-  @Internal
   public List<ObjectName> expiredPoints() {
     return List.copyOf(expired);
   }

@@ -1,6 +1,5 @@
 package io.swarmdns.backup.vault;
 
-import io.swarmdns.system.Internal;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -8,7 +7,6 @@ import java.util.HashSet;
 import java.util.Set;
 
 /// The retention periods, together with the current time.
-@Internal
 public record RetentionPolicy(Keeping keeping, BackupAges ages) {
   /// Keeps every backup, whatever its date is.
   public static final RetentionPolicy KEEP_ALL =

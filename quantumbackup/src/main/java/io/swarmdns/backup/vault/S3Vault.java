@@ -1,6 +1,5 @@
 package io.swarmdns.backup.vault;
 
-import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -81,7 +80,6 @@ public final class S3Vault extends OwnVault {
     return List.copyOf(versions.list(start).keySet());
   }
 
-  @Internal
   @Override
   public NavigableMap<ObjectName, ListedObject> listAll() throws IOException {
     var objects = new TreeMap<ObjectName, ListedObject>();
@@ -91,7 +89,6 @@ public final class S3Vault extends OwnVault {
     return objects;
   }
 
-  @Internal
   @Override
   public InputStream open(ObjectName name) throws IOException {
     try {
@@ -207,7 +204,6 @@ public final class S3Vault extends OwnVault {
 
   /// Searches an object's versions for an intact one. In a versioned bucket, overwriting an object
   /// only hides the earlier version.
-  @Internal
   @Override
   public Optional<byte[]> readEarlierVersion(
       ObjectName name, int bytesMax, Predicate<byte[]> isGood) throws IOException {
@@ -257,19 +253,16 @@ public final class S3Vault extends OwnVault {
     return bucket.now().getEpochSecond();
   }
 
-  @Internal
   @Override
   public long lockSeconds() throws IOException {
     return bucket.lockSeconds();
   }
 
-  @Internal
   @Override
   public void checkWritable() throws IOException {
     checks.requireWritable();
   }
 
-  @Internal
   @Override
   public LockStatus lockStatus(ObjectName name) throws IOException {
     return checks.lockStatus(
@@ -316,7 +309,6 @@ public final class S3Vault extends OwnVault {
     }
   }
 
-  @Internal
   @Override
   public void replace(ObjectName name, byte[] bytes) throws IOException {
     name.check(bytes);

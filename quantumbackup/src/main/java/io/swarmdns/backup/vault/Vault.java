@@ -1,6 +1,5 @@
 package io.swarmdns.backup.vault;
 
-import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -44,7 +43,6 @@ public interface Vault {
   /// Reads the newest intact earlier version of an overwritten object, if the vault keeps versions.
   ///
   /// @param isGood tests whether a version is the intact original
-  @Internal
   default Optional<byte[]> readEarlierVersion(
       ObjectName name, int bytesMax, Predicate<byte[]> isGood) throws IOException {
     return Optional.empty();

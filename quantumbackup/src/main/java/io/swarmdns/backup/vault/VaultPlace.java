@@ -1,6 +1,5 @@
 package io.swarmdns.backup.vault;
 
-import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLDecoder;
@@ -20,7 +19,6 @@ public sealed interface VaultPlace {
   OwnVault open();
 
   /// Opens the vault, which then never creates its own directory.
-  @Internal
   default OwnVault openExisting() {
     return open();
   }
@@ -32,7 +30,6 @@ public sealed interface VaultPlace {
   }
 
   /// Like [#openForReading], but reports the errors of the search.
-  @Internal
   default OwnVault find() throws IOException {
     return open();
   }
@@ -83,7 +80,6 @@ public sealed interface VaultPlace {
       return new DirectoryVault(path);
     }
 
-    @Internal
     @Override
     public DirectoryVault openExisting() {
       return DirectoryVault.inExisting(path);
@@ -98,7 +94,6 @@ public sealed interface VaultPlace {
       }
     }
 
-    @Internal
     @Override
     public DirectoryVault find() throws IOException {
       // The keys come last, because a directory that is no vault can also have that name.

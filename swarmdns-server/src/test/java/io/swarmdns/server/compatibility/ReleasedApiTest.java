@@ -2,9 +2,7 @@ package io.swarmdns.server.compatibility;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.proto.Changeset;
-import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,21 +12,10 @@ import org.junit.jupiter.api.Test;
 /// that passes becomes the new baseline, so no recorded declaration is ever lost.
 class ReleasedApiTest {
   private static final Path BASELINES = Path.of("src/test/resources/released-api");
-  private static final String CLASS_PATH = System.getProperty("java.class.path");
 
   @Test
   void theProtobufSchemaIsCompatible() throws Exception {
     check("proto", ProtobufApiReader.read(ClassPathEntry.containing(Changeset.class)));
-  }
-
-  @Test
-  void theZoneLibraryIsCompatible() throws IOException {
-    check("swarmdns-zone", JavaApiReader.read(ClassPathEntry.containing(ZoneId.class), CLASS_PATH));
-  }
-
-  @Test
-  void theBackupLibraryIsCompatible() throws IOException {
-    check("quantumbackup", JavaApiReader.read(ClassPathEntry.containing(Vault.class), CLASS_PATH));
   }
 
   private static void check(String module, Api current) throws IOException {

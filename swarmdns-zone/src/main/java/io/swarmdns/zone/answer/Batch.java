@@ -1,6 +1,5 @@
 package io.swarmdns.zone.answer;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.usage.ZoneCounters;
@@ -30,7 +29,7 @@ public final class Batch {
   public static final int REQUEST = -2;
 
   /// The value of [#relayAccount] for a query that is not rate-limited.
-  @Internal public static final long NO_ACCOUNT = 0;
+  public static final long NO_ACCOUNT = 0;
 
   private final long[] queryAddress;
   private final int[] queryLength;
@@ -222,7 +221,6 @@ public final class Batch {
   }
 
   /// Declares, until [#clear], that the node that relayed these queries has them in its statistics.
-  @Internal
   public void countedBySender() {
     isCountedBySender = true;
   }
@@ -232,13 +230,11 @@ public final class Batch {
   }
 
   /// Returns the kind of a response's rate-limit account. Requires [#countedBySender].
-  @Internal
   public AnswerKind accountKind(int slot) {
     return accountKind[slot];
   }
 
   /// Returns the number of leading labels of the query name that the account's name lacks.
-  @Internal
   public int skippedLabels(int slot) {
     return skippedLabels[slot];
   }
@@ -249,7 +245,6 @@ public final class Batch {
   }
 
   /// Returns the account that has paid for relaying a query, or [#NO_ACCOUNT].
-  @Internal
   public long relayAccount(int slot) {
     return relayAccount[slot];
   }
@@ -260,7 +255,6 @@ public final class Batch {
 
   /// Returns the key under which the rate limits remember a relayed query's name, if that name
   /// exists.
-  @Internal
   public long nameKey(int slot) {
     return nameKey[slot];
   }
@@ -270,7 +264,6 @@ public final class Batch {
   }
 
   /// Restores the [#view], [#relayAccount] and [#nameKey] of a query that has been relayed.
-  @Internal
   public void resume(int slot, String viewName, long account, long key) {
     view[slot] = viewName;
     relayAccount[slot] = account;
@@ -299,7 +292,6 @@ public final class Batch {
 
   /// Like [#giveBack], for UDP queries from unproven addresses that an overloaded node has
   /// rejected. They get a truncated response instead of SERVFAIL.
-  @Internal
   public void giveBackShed() {
     returned = true;
     isShed = true;
@@ -345,7 +337,6 @@ public final class Batch {
   }
 
   /// Returns whether the transport or a cookie proves the source address of a relayed query.
-  @Internal
   public boolean isProven(int slot) {
     return isProven[slot];
   }

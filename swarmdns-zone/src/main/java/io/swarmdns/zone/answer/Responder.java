@@ -1,6 +1,5 @@
 package io.swarmdns.zone.answer;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.answer.Batch.Transport;
 import io.swarmdns.zone.limit.RateLimiting;
 import io.swarmdns.zone.memory.Epochs;
@@ -87,7 +86,6 @@ public final class Responder implements AutoCloseable {
   }
 
   /// Creates a responder that also records statistics for each zone and RRset.
-  @Internal
   public Responder(
       ServedZones served,
       ResponderSettings settings,
@@ -117,7 +115,6 @@ public final class Responder implements AutoCloseable {
     resolved = new ResolvedSettings(settings, new ChaosRecords(settings));
   }
 
-  @Internal
   public ResponderSettings settings() {
     return resolved.settings();
   }
@@ -143,7 +140,6 @@ public final class Responder implements AutoCloseable {
   }
 
   /// Answers the queries that another node has received, with settings that suit that node.
-  @Internal
   public void answer(Batch batch, ResponderSettings settings) {
     answer(batch, new ResolvedSettings(settings, resolved.chaosRecords()));
   }
@@ -240,7 +236,6 @@ public final class Responder implements AutoCloseable {
 
   /// Returns the action that counts a query of the last batch once another node has answered it.
   /// The action must not run if the query is given back.
-  @Internal
   public Consumer<ResponseClass> relayCounter(Batch batch, int slot) {
     return traffic.relayCounter(batch, slot);
   }
@@ -250,13 +245,11 @@ public final class Responder implements AutoCloseable {
   ///
   /// @param batch contains only the query, after [Batch#resume]
   /// @param kind the other node's [Batch#accountKind], or [AnswerKind#ELSEWHERE] if it is unknown
-  @Internal
   public boolean admitRelayed(Batch batch, AnswerKind kind, int skippedLabels) {
     return relayLimiter.charge(batch, kind, skippedLabels, settings());
   }
 
   /// Returns whether the rate limits allow a TLS or QUIC handshake with a verified address.
-  @Internal
   public boolean admitHandshake(long addressHigh, long addressLow) {
     var limiting = resolved.settings().limiting();
     return limiting == null

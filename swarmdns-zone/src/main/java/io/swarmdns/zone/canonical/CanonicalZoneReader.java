@@ -1,6 +1,5 @@
 package io.swarmdns.zone.canonical;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
@@ -68,7 +67,6 @@ public final class CanonicalZoneReader {
   }
 
   /// Like [#read(InputStream, NameHash, long)], with buffers that are reused for many zones.
-  @Internal
   public static ZoneVersion readWith(InputStream from, Workbench buffers, long bytesMax)
       throws IOException {
     var source = new StreamSource(from, bytesMax);

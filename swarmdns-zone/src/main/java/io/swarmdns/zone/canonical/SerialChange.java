@@ -1,6 +1,5 @@
 package io.swarmdns.zone.canonical;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.DigestSum;
 import io.swarmdns.zone.store.NodeRRsets;
@@ -44,7 +43,6 @@ public final class SerialChange {
 
   /// Prepares a change of serial that also removes the ZONEMD records at the apex. The caller omits
   /// their bytes ([StreamedZonemd]) from the pieces after it has called [#begin].
-  @Internal
   public SerialChange(
       StreamedApex apex, VersionStamp before, int serial, Optional<RRsetData> zonemd) {
     var soa = apex.soa().orElseThrow();

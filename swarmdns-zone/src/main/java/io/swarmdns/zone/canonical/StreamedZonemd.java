@@ -1,6 +1,5 @@
 package io.swarmdns.zone.canonical;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.RRsetData;
 import java.nio.ByteBuffer;
@@ -11,7 +10,6 @@ import java.util.Optional;
 /// @param rrset empty if the zone has no such records, in which case both offsets are 0
 /// @param from the stream offset of the RRset
 /// @param to the stream offset just after the RRset
-@Internal
 public record StreamedZonemd(Optional<RRsetData> rrset, int from, int to) {
   private static final StreamedZonemd NONE = new StreamedZonemd(Optional.empty(), 0, 0);
 

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.canonical;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.SortKey;
 import io.swarmdns.zone.store.NodeCursor;
 import io.swarmdns.zone.store.NodeNames;
@@ -65,7 +64,6 @@ public final class ZoneDiff {
   }
 
   /// Like [#each], but also reports RRsets that differ only in the letter case of their data.
-  @Internal
   public static void eachCaseSensitive(
       ZoneVersion before, ZoneVersion after, Predicate<RRsetChange> visitor) {
     var diff = new ZoneDiff(before, visitor);

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.check;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.text.Problems;
 import io.swarmdns.zone.text.RdataForm;
@@ -9,7 +8,6 @@ import java.util.Arrays;
 
 /// Detects names that end in the zone name twice, such as `www.example.org.example.org.`. Such a
 /// name usually results from a missing trailing dot in the zone file.
-@Internal
 public final class MissingDots {
   /// The zone name in wire format, without the root label.
   private final byte[] zone;

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.check;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import java.util.List;
 import java.util.Locale;
@@ -13,7 +12,6 @@ import java.util.stream.Stream;
 /// The terms of an SPF record that cause DNS lookups (RFC 7208 §4.6.4).
 ///
 /// @param includes the targets of `include` and `redirect`, except those with macros
-@Internal
 public record SpfRecord(int lookups, List<DomainName> includes) {
   public static final int LOOKUPS_MAX = 10;
 

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.check;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.AsciiNames;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
@@ -29,7 +28,6 @@ import java.util.stream.Stream;
 
 /// Repeats the checks of the zone file reader and of typed input on a stored zone, as far as the
 /// stored records still show the mistake.
-@Internal
 public final class StoredZoneChecks {
   private static final int NULL_MX_BYTES = 3;
   private static final String QUOTES = "\u201c\u201d\u201e\u201f\u00ab\u00bb";

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.check;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ParsedName;
@@ -63,7 +62,6 @@ public record ZoneChecks(NameHash hasher, WholeZones wholeZones) implements Zone
   }
 
   /// Checks a zone from a backup like a zone file that has `$ALLOW-ERRORS` for every name.
-  @Internal
   public static List<Finding> ofSavedZone(ZoneVersion version, Instant now, NameHash hasher) {
     return ofSavedZone(version, now, hasher, new Findings(_ -> true));
   }

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.input;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.AsciiNames;
 import io.swarmdns.zone.name.ServiceInstanceNames;
 import java.net.IDN;
@@ -32,7 +31,6 @@ public record NameInput(String zone, AmbiguityResolver resolver) {
   }
 
   /// Returns a converter that cannot prompt or warn. It takes a name with a dot as absolute.
-  @Internal
   public static NameInput forPrograms(String zone) {
     return new NameInput(
         zone,

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.input;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.AsciiNames;
 import io.swarmdns.zone.text.CharacterStrings;
 import io.swarmdns.zone.text.RecordTypes;
@@ -91,7 +90,6 @@ public record RdataInput(NameInput names, String owner, String type) {
   }
 
   /// Returns whether the type's data is a list of strings, as in a TXT record.
-  @Internal
   public static boolean isText(String type) {
     return TEXT_TYPES.contains(type.toUpperCase(Locale.ROOT));
   }
@@ -190,7 +188,6 @@ public record RdataInput(NameInput names, String owner, String type) {
 
   /// Returns whether the fields of a CAA record end in a bare email address, to which [#data] adds
   /// `mailto:`. A quoted value is in zone file syntax, and stays unchanged.
-  @Internal
   public static boolean lacksScheme(List<String> caa) {
     return caa.size() == 3
         && caa.get(1).equalsIgnoreCase("iodef")

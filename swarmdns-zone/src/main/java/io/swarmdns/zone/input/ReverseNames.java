@@ -1,6 +1,5 @@
 package io.swarmdns.zone.input;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.text.Prefix;
 import java.math.BigInteger;
 import java.net.Inet4Address;
@@ -146,7 +145,6 @@ public final class ReverseNames {
   }
 
   /// Like [#ownerIn(InetAddress, String)], for a classless zone with the given addresses.
-  @Internal
   public static Optional<String> ownerIn(InetAddress address, String zone, Prefix network) {
     String name = of(address);
     boolean isApex = network.length() == 32 && name.equalsIgnoreCase(zone);
@@ -156,7 +154,6 @@ public final class ReverseNames {
 
   /// Returns whether the name of a reverse zone determines its addresses. The provider is free to
   /// choose the name of a classless zone (RFC 2317 §4).
-  @Internal
   public static boolean hasKnownRange(String zone) {
     var classless = CLASSLESS.matcher(zone);
     if (!classless.matches()) {
@@ -170,7 +167,6 @@ public final class ReverseNames {
   /// Parses the addresses of a classless zone.
   ///
   /// @throws IllegalArgumentException if the zone cannot have these addresses
-  @Internal
   public static Prefix classlessNetwork(String text, String zone) {
     var network = Prefix.parse(text);
     String first = of(network.address());

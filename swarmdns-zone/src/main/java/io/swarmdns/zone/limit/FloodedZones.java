@@ -1,6 +1,5 @@
 package io.swarmdns.zone.limit;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 /// Connects the event loops, which report floods on relayed zones, to the background task that
 /// fetches a [NameList] for each of these zones. Thread-safe; [#report] and [#names] neither
 /// allocate nor lock.
-@Internal
 public final class FloodedZones {
   /// A report is lost if another zone occupies its slot, but a flood soon repeats the report.
   private static final int REPORTS_MAX = 64;

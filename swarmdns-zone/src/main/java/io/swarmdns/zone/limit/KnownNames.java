@@ -1,13 +1,11 @@
 package io.swarmdns.zone.limit;
 
-import io.swarmdns.system.Internal;
 import org.jspecify.annotations.Nullable;
 
 /// Remembers hashes of the names that other nodes have answered with an exact match. The set is
 /// only a hint: it forgets names when it is full, and keeps deleted ones.
 ///
 /// All event loops share one instance without locks, because a race only loses a name.
-@Internal
 public final class KnownNames {
   private static final int CAPACITY = 1 << 18;
   private static final int BUCKET_SIZE = 8;

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.limit;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.ParsedName;
 import io.swarmdns.zone.name.RrType;
 import java.util.function.IntPredicate;
@@ -10,7 +9,6 @@ import java.util.function.IntPredicate;
 /// It never supplies an answer, so it may be outdated, and hashes may collide.
 ///
 /// One thread fills the list before it is shared. Lookups do not allocate.
-@Internal
 public final class NameList {
   /// The table has three slots of four bytes for every two names.
   public static final int BYTES_PER_NAME = 6;

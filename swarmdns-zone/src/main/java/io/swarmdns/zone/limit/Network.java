@@ -1,6 +1,5 @@
 package io.swarmdns.zone.limit;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.text.AddressBits;
 import io.swarmdns.zone.text.Prefix;
 import java.net.Inet4Address;
@@ -10,7 +9,6 @@ import java.net.Inet4Address;
 ///
 /// @param length the prefix length within the IPv6 address, 0 to 128 bits
 public record Network(long high, long low, int length) {
-  @Internal
   public static Network of(Prefix prefix) {
     var bits = AddressBits.of(prefix.address());
     int mappedBits = prefix.address() instanceof Inet4Address ? 96 : 0;

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.limit;
 
-import io.swarmdns.system.Internal;
 
 /// The configured response rate limits and the table of token buckets that enforces them. All event
 /// loops share the table.
@@ -13,14 +12,12 @@ public record RateLimiting(RateLimits limits, RateTable table) {
   private static final long MAPPED_V4 = 0x0000_ffffL;
 
   /// Charges a response to the client's network, and returns whether it is within the total.
-  @Internal
   public boolean takeResponse(long addressHigh, long addressLow, long nowMillis) {
     return take(
         TOTAL_ACCOUNT, table.policy().responsesPerNetwork(), addressHigh, addressLow, nowMillis);
   }
 
   /// Charges a handshake to the client's network, and returns whether it is within the limit.
-  @Internal
   public boolean takeHandshake(long addressHigh, long addressLow, long nowMillis) {
     return take(
         HANDSHAKE_ACCOUNT,

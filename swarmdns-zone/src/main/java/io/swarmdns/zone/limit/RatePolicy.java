@@ -1,6 +1,5 @@
 package io.swarmdns.zone.limit;
 
-import io.swarmdns.system.Internal;
 
 /// The settings that complement the [RateLimits] for each kind of response. Each rate is per
 /// second, and 0 means unlimited.
@@ -8,7 +7,6 @@ import io.swarmdns.system.Internal;
 /// @param responsesPerNetwork the rate of UDP responses of all kinds, for all names
 /// @param handshakesPerNetwork the rate of TLS and QUIC handshakes
 /// @param mode applies to all limits
-@Internal
 public record RatePolicy(int responsesPerNetwork, int handshakesPerNetwork, Mode mode) {
   static final RatePolicy DEFAULT = new RatePolicy(0, 0, Mode.ENFORCE);
 

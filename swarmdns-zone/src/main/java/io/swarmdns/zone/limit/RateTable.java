@@ -1,6 +1,5 @@
 package io.swarmdns.zone.limit;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.memory.HugePages;
 import io.swarmdns.zone.memory.Memory;
 import java.lang.foreign.MemorySegment;
@@ -71,17 +70,14 @@ public final class RateTable {
 
   /// Returns a view of the same accounts under another policy. The table carries the policy because
   /// [RateLimiting] is a released record, which cannot gain a component.
-  @Internal
   public RateTable with(RatePolicy other) {
     return new RateTable(this, other);
   }
 
-  @Internal
   public RatePolicy policy() {
     return policy;
   }
 
-  @Internal
   public KnownNames knownNames() {
     return knownNames;
   }
@@ -132,7 +128,6 @@ public final class RateTable {
   }
 
   /// Returns a token that [#take] has consumed.
-  @Internal
   public void refund(long hash, int rate) {
     long line = line(hash);
     for (long at = line; at < line + LINE_ACCOUNTS * 8; at += 8) {

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.memory;
 
-import io.swarmdns.system.Internal;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.ArrayDeque;
@@ -86,7 +85,6 @@ public final class Epochs {
   }
 
   /// Blocks until every reader that is now inside an epoch has exited.
-  @Internal
   public void awaitReaders() {
     var isDone = new AtomicBoolean();
     retire(() -> isDone.set(true));

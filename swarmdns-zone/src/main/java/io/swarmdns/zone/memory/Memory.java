@@ -1,6 +1,5 @@
 package io.swarmdns.zone.memory;
 
-import io.swarmdns.system.Internal;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteOrder;
 import java.util.Objects;
@@ -96,7 +95,6 @@ public final class Memory {
   }
 
   /// Atomically replaces the value of [#getLong] at an aligned address, if it is the expected one.
-  @Internal
   public static boolean compareAndSetLong(long address, long expected, long value) {
     return UNSAFE.compareAndSwapLong(null, address, expected, value);
   }

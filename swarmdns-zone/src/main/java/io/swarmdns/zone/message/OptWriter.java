@@ -1,6 +1,5 @@
 package io.swarmdns.zone.message;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.name.RrType;
 import org.jspecify.annotations.Nullable;
@@ -92,7 +91,6 @@ public final class OptWriter {
   /// Adds the ZONEVERSION option (RFC 9660).
   ///
   /// @param labels the number of labels in the zone's name, without the root
-  @Internal
   public void zoneVersion(int labels, int serial) {
     zoneLabels = labels;
     zoneSerial = serial;

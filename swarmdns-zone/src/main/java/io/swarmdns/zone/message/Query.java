@@ -1,6 +1,5 @@
 package io.swarmdns.zone.message;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ParsedName;
@@ -13,7 +12,7 @@ import io.swarmdns.zone.name.RrType;
 public final class Query {
   /// An empty EDNS option from the range for local use (RFC 6891 §9), with which a node marks its
   /// DNSSEC checks at other nodes.
-  @Internal public static final int OPTION_KEY_CHECK = 65_301;
+  public static final int OPTION_KEY_CHECK = 65_301;
 
   /// The result of parsing a message.
   public enum Verdict {
@@ -359,12 +358,10 @@ public final class Query {
   }
 
   /// Returns whether the client requests the version of the zone that answers (RFC 9660).
-  @Internal
   public boolean asksZoneVersion() {
     return zoneVersion;
   }
 
-  @Internal
   public boolean isKeyCheck() {
     return keyCheck;
   }

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.name;
 
-import io.swarmdns.system.Internal;
 
 /// The numbers of common record types. `RecordTable` lists all supported types.
 
@@ -72,7 +71,7 @@ public final class RrType {
   public static final int LUA = 0x4_00f3;
 
   /// PowerDNS' number for LUA. Inside a LUA record, it marks a script that others include.
-  @Internal public static final int POWERDNS_LUA = 65_402;
+  public static final int POWERDNS_LUA = 65_402;
 
   private RrType() {}
 

@@ -1,13 +1,11 @@
 package io.swarmdns.zone.name;
 
-import io.swarmdns.system.Internal;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
 /// Protects the instance name in a DNS-SD name such as `Printer._ipp._tcp.example.org.` from
 /// conversion to its `xn--` form. Clients display an instance name as plain UTF-8 (RFC 6763
 /// §4.1.1), so only the domain after the service is an internationalized domain name.
-@Internal
 public final class ServiceInstanceNames {
   /// The two labels of a service (RFC 6763 §7), with the dots around them.
   private static final Pattern SERVICE = Pattern.compile("(?i)\\._[\\w-]+\\._(tcp|udp)\\.");

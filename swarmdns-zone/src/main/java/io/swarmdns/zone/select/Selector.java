@@ -1,6 +1,5 @@
 package io.swarmdns.zone.select;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.select.TargetHealth.Snapshot;
 import io.swarmdns.zone.steer.CommittedHealth.State;
 import io.swarmdns.zone.steer.Pool;
@@ -71,7 +70,6 @@ public final class Selector {
   /// Like [#select], for a query with a client subnet. The resolver's address stands in for a
   /// private subnet that no rule names (RFC 7871 §11.3), and for any subnet of a resolver that is
   /// not trusted.
-  @Internal
   public int select(Variants variants, long high, long low, long resolverHigh, long resolverLow) {
     var sources = steering.subnetSources;
     if (sources != null && !sources.get(resolverHigh, resolverLow)) {

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.select;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.steer.NetworkMap;
 import io.swarmdns.zone.steer.RuleTables;
 import io.swarmdns.zone.steer.SteeringPlan;
@@ -42,7 +41,6 @@ public final class Steering {
   }
 
   /// Limits the resolvers whose EDNS Client Subnet option is used.
-  @Internal
   public void setSubnetSources(List<Prefix> networks) {
     var sources = NetworkMap.of(networks, List::of, around -> !around.isEmpty());
     subnetSources = sources.values().contains(false) ? sources : null;
@@ -76,7 +74,6 @@ public final class Steering {
   }
 
   /// @param zones the zones whose drains apply to the RRset
-  @Internal
   public Variants compile(
       SteeringPlan plan,
       int ttlSeconds,

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.select;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.steer.Drains;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +24,6 @@ public final class TargetHealth {
 
   /// Replaces all drains atomically. Until the first call, the drains that the zones have stored
   /// apply.
-  @Internal
   public synchronized void setDrains(Drains drains) {
     current = new Snapshot(latest, drains);
   }

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.select;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.text.RdataText;
 import java.nio.ByteBuffer;
@@ -67,7 +66,6 @@ public final class Variants {
   }
 
   /// Returns each target of a variant as text, after the name of its pool and a space.
-  @Internal
   public List<String> targets(int variant) {
     int type = plan.source.plan().types().getFirst();
     return plan.rdata.get(variant).stream()

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.sign;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.NodeNames;
@@ -46,7 +45,6 @@ public record DnssecValidator(SignatureVerifier verifier, Instant now, int verif
 
   /// Like [#validate(ZoneVersion)], but verifies signatures cryptographically only at the selected
   /// names.
-  @Internal
   public Result validate(ZoneVersion zone, Predicate<DomainName> isVerified) {
     var run = new Run(zone, apex(zone));
     run.isVerified = isVerified;

@@ -2,7 +2,6 @@ package io.swarmdns.zone.steer;
 
 import static java.util.stream.Collectors.joining;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.text.Prefix;
 import java.util.List;
 import java.util.Locale;
@@ -122,7 +121,6 @@ public sealed interface ClientMatch {
   }
 
   /// Returns the conditions that have no operands.
-  @Internal
   static Stream<ClientMatch> leaves(ClientMatch match) {
     return switch (match) {
       case And and -> and.operands().stream().flatMap(ClientMatch::leaves);

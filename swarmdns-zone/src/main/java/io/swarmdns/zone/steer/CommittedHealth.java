@@ -2,7 +2,6 @@ package io.swarmdns.zone.steer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.RrType;
 import java.util.Comparator;
 import java.util.List;
@@ -14,7 +13,6 @@ import java.util.stream.Stream;
 /// from those states. Queries repeat this selection with live states and without allocation.
 ///
 /// @param ids the IDs of the checks that have passed and, from feature level 11, the [#mark]s
-@Internal
 public record CommittedHealth(Set<Long> ids) {
   /// The state of a target.
   public enum State {

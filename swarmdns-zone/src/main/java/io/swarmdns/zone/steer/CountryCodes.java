@@ -1,13 +1,11 @@
 package io.swarmdns.zone.steer;
 
-import io.swarmdns.system.Internal;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The country codes of ISO 3166-1, and XK for Kosovo. The continents follow the assignment of
 /// GeoNames.
-@Internal
 public final class CountryCodes {
   private static final String TABLE =
       """

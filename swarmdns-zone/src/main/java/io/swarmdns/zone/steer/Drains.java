@@ -1,6 +1,5 @@
 package io.swarmdns.zone.steer;
 
-import io.swarmdns.system.Internal;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -10,7 +9,6 @@ import java.util.Set;
 ///
 /// A zone's drain applies to the zone's names and to its own pools. The cluster's drain of a host
 /// applies everywhere, but its drain of a pool spares the zones' pools of the same name.
-@Internal
 public record Drains(Map<String, Set<String>> byPool, Map<String, Set<String>> byHost) {
   public static final Drains NONE = new Drains(Map.of(), Map.of());
 

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.steer;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.text.Prefix;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -37,13 +36,11 @@ public final class LocationTable {
   }
 
   /// Returns all distinct locations, starting with [Location#UNKNOWN].
-  @Internal
   public List<Location> locations() {
     return List.of(locations);
   }
 
   /// Writes the address ranges, which take at most [#sizeBytes].
-  @Internal
   public void writeRanges(ByteBuffer out) {
     numbers.ipv4().writeTo(out);
     numbers.ipv6().writeTo(out);
@@ -51,7 +48,6 @@ public final class LocationTable {
 
   /// The inverse of [#writeRanges] and [#locations], for data whose checksum the caller has
   /// verified.
-  @Internal
   public static LocationTable read(ByteBuffer ranges, List<Location> locations) {
     return new LocationTable(
         new AddressMap(RangeMap.read(ranges), RangeMap.read(ranges)),

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.steer;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.steer.LuaExpression.Call;
 import io.swarmdns.zone.steer.Pool.Mode;
@@ -48,7 +47,6 @@ public final class LuaScript {
   }
 
   /// Checks a script up to its first `include()`.
-  @Internal
   public static void check(int type, String script) {
     UnaryOperator<String> includes =
         _ -> {
@@ -66,7 +64,6 @@ public final class LuaScript {
   }
 
   /// @param includes returns the script for an argument of `include()`
-  @Internal
   public static SteeringPlan translate(int type, String script, UnaryOperator<String> includes) {
     if (type != RrType.A && type != RrType.AAAA && type != RrType.CNAME) {
       throw new IllegalArgumentException(

@@ -2,7 +2,6 @@ package io.swarmdns.zone.steer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.text.Prefix;
 import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
@@ -52,7 +51,6 @@ public final class PlanCodec {
   /// Like [#encode], but a large plan only refers to its [PlanParts].
   ///
   /// @param parts receives the parts, and must hold them while the result is in use
-  @Internal
   public static byte[] encodeShared(SteeringPlan plan, Consumer<byte[]> parts) {
     var rules = RuleList.of(plan.rules());
     var pools = new Writer();
@@ -71,7 +69,6 @@ public final class PlanCodec {
   }
 
   /// Returns the IDs of the parts that a stored plan refers to.
-  @Internal
   public static List<ByteBuffer> references(byte[] plan) {
     return plan.length > 2 * PlanParts.ID_BYTES && plan[0] == VERSION_REFERENCE
         ? List.of(

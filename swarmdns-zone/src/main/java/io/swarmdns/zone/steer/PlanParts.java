@@ -1,6 +1,5 @@
 package io.swarmdns.zone.steer;
 
-import io.swarmdns.system.Internal;
 import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -15,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 /// A zone stores each part once, and its names refer to the ID. Every holder of a part keeps the
 /// interned array, so a reference can be resolved for as long as its zone is in memory, and all
 /// zones share one copy. Thread-safe.
-@Internal
 public final class PlanParts {
   static final int ID_BYTES = 32;
 

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.steer;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.RrType;
 import java.util.AbstractList;
 import java.util.HashSet;
@@ -140,7 +139,6 @@ public record Pool(
   }
 
   /// @throws IllegalArgumentException if no target with a weight remains
-  @Internal
   public Pool retaining(Predicate<Target> isKept) {
     var kept = targets.stream().filter(isKept).toList();
     return new Pool(name, kept, check, Math.min(minimum, weighted(kept).size()), mode)
@@ -151,12 +149,10 @@ public record Pool(
     return new Pool(name, targets, check.map(each -> each.withReach(reach)), minimum, mode);
   }
 
-  @Internal
   public PoolDetails details() {
     return targets instanceof DetailedTargets detailed ? detailed.details : PoolDetails.NONE;
   }
 
-  @Internal
   public Pool with(PoolDetails other) {
     if (!other.addresses().isEmpty()
         && targets.stream()
@@ -170,14 +166,12 @@ public record Pool(
   }
 
   /// Returns the pool as feature level 11 stores it: with its owner, and with rendezvous hashing.
-  @Internal
   public Pool ownedBy(String zone) {
     var owned =
         new PoolDetails(zone, details().options(), details().checkedHosts(), details().addresses());
     return with(mode == Mode.HASHED ? owned.with(PoolDetails.Option.RENDEZVOUS_HASHING) : owned);
   }
 
-  @Internal
   public Optional<TargetCheck> checkOf(Target target) {
     var host = details().checkedHosts().getOrDefault(target.host(), target.host());
     return check.map(it ->
@@ -189,7 +183,6 @@ public record Pool(
   }
 
   /// Returns the RDATA of the records that serve some of the targets.
-  @Internal
   public List<byte[]> rdata(List<Target> served) {
     var addresses = details().addresses();
     var records =
@@ -203,7 +196,6 @@ public record Pool(
   }
 
   /// Returns whether an answer contains several targets.
-  @Internal
   public boolean answersWithSets() {
     return mode == Mode.ALL && targets.getFirst().type() != RrType.CNAME;
   }

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.steer;
 
-import io.swarmdns.system.Internal;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +11,6 @@ import java.util.Set;
 /// @param checkedHosts by target, the host that the health check probes instead of the target
 /// @param addresses by host name, the addresses of one family that an ALIAS serves instead of a
 ///   CNAME record; empty, or complete
-@Internal
 public record PoolDetails(
     String zone,
     Set<Option> options,

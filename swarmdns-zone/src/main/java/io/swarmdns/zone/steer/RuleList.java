@@ -1,6 +1,5 @@
 package io.swarmdns.zone.steer;
 
-import io.swarmdns.system.Internal;
 import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.List;
@@ -8,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 
 /// The rules of a plan, with their stored form. Thousands of names can share rules with thousands
 /// of networks, so the list is encoded and hashed only once. Immutable.
-@Internal
 public final class RuleList extends AbstractList<SteeringRule> {
   private final List<SteeringRule> rules;
   private final int hash;

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.steer;
 
-import io.swarmdns.system.Internal;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +53,6 @@ public final class RuleTable {
 
   /// Returns, packed like a [#lookup], the value 1 for a private address that neither a rule nor
   /// the geolocation database names, and otherwise 0.
-  @Internal
   public int lookupPrivate(long high, long low) {
     int found = matcher.unnamedPrivate.lookup(high, low);
     if (rule(found) == 0) {

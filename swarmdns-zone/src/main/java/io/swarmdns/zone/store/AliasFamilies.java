@@ -1,6 +1,5 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
@@ -10,7 +9,6 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The notes that treat the two address families of an ALIAS record differently.
-@Internal
 public final class AliasFamilies {
   public static final List<Integer> TYPES = List.of(RrType.A, RrType.AAAA);
 

@@ -2,7 +2,6 @@ package io.swarmdns.zone.store;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
@@ -50,7 +49,6 @@ public final class AutomaticPtrs {
   }
 
   /// Like [#publicOnly(ZoneId)], for a record of the [#SOURCES] note.
-  @Internal
   public static byte[] asPublicOnly(byte[] record) {
     return (new String(record, US_ASCII).replace(PUBLIC_ONLY, "") + PUBLIC_ONLY).getBytes(US_ASCII);
   }
@@ -67,13 +65,11 @@ public final class AutomaticPtrs {
   }
 
   /// Returns the addresses that the operator has declared for a classless reverse zone.
-  @Internal
   public static Optional<Prefix> network(ZoneVersion zone) {
     return records(zone).findFirst().flatMap(AutomaticPtrs::network);
   }
 
   /// Decodes the network that may follow the zone's ID in a record of the [#SOURCES] note.
-  @Internal
   public static Optional<Prefix> network(byte[] record) {
     return Stream.of(new String(record, US_ASCII).replace(PUBLIC_ONLY, "").split(" ", -1))
         .skip(1)
@@ -93,7 +89,6 @@ public final class AutomaticPtrs {
   }
 
   /// Like [#setSources(DomainName, Collection)], with the addresses of a classless reverse zone.
-  @Internal
   public static EditOperation setSources(
       DomainName origin, Collection<ZoneId> sources, Optional<Prefix> network) {
     var suffix = network.map(it -> " " + it).orElse("");

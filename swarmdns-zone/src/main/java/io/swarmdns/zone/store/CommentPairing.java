@@ -1,6 +1,5 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.text.RdataText;
@@ -29,7 +28,6 @@ import java.util.function.Function;
 /// If an RRset has one comment per record, the comment of a removed record passes to an added
 /// record, or else is removed. Other added records get an empty comment. As in PowerDNS, the
 /// comments of a deleted RRset stay.
-@Internal
 public final class CommentPairing {
   /// The record types whose data ends in hexadecimal digits, which PowerDNS clients expect in lower
   /// case.

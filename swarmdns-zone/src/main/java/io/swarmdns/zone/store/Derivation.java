@@ -1,6 +1,5 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.steer.HealthCheck.Reach;
@@ -53,7 +52,6 @@ public record Derivation(SourceRecord source, Map<Integer, RRsetData> rrsets) {
   }
 
   /// Like [#steered], in the format of feature level 11, in which names share large plans.
-  @Internal
   public static Derivation shared(SourceRecord source, List<SteeredRRset> steered) {
     var rrsets = new HashMap<Integer, RRsetData>();
     steered.forEach(each ->
@@ -101,7 +99,6 @@ public record Derivation(SourceRecord source, Map<Integer, RRsetData> rrsets) {
   }
 
   /// Returns the changes that give a version this data, for a [ZoneBranch].
-  @Internal
   public List<RRsetChange> changesIn(ZoneVersion zone, OwnerLookup lookup) {
     var present = DerivedData.rrsets(zone, source.owner(), lookup);
     return types(source, present).stream()

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
@@ -22,7 +21,6 @@ public final class DerivedData {
   private DerivedData() {}
 
   /// Returns all RRsets and notes at a name, by type.
-  @Internal
   public static NavigableMap<Integer, RRsetData> rrsets(
       ZoneVersion zone, DomainName owner, OwnerLookup lookup) {
     return lookup.rrsets(zone, owner, new NodeRRsets(zone.origin()));
@@ -96,7 +94,6 @@ public final class DerivedData {
   /// Like the other overload, for content that may come from a backup.
   ///
   /// @param isRestore whether an unrestricted author also reverts the reach of unchanged records
-  @Internal
   public static ZoneVersion carryOver(
       ZoneVersion text,
       Optional<ZoneVersion> current,

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import java.util.HashSet;
 import java.util.List;
@@ -8,7 +7,6 @@ import java.util.List;
 /// Reads the marks of dynamic RRsets. The [UpdatedRRsets] contain only RRsets that are served.
 /// While all records of a dynamic RRset are disabled, a note of the kind [NoteKind#DYNAMIC] is its
 /// mark.
-@Internal
 public final class DynamicMarks {
   static final RRsetData NOTE = new RRsetData(0, List.of(new byte[] {1}));
 

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.RrType;
 import java.util.List;
 
@@ -50,7 +49,6 @@ public enum NoteKind {
   /// The scheduled and temporary changes of the RRset, one in each record.
   TIMED(16),
   /// The mark of a dynamic RRset whose records are all disabled ([DynamicMarks]).
-  @Internal
   DYNAMIC(17);
 
   private static final int TYPE_BITS = 16;

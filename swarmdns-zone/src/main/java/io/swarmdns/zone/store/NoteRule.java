@@ -1,13 +1,11 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.NameHash;
 import java.util.EnumSet;
 import java.util.Set;
 
 /// The policy of each [NoteKind]: how the operations on a zone treat its notes. Operations consult
 /// these rules instead of naming kinds, and a new kind does not compile until it is decided here.
-@Internal
 public enum NoteRule {
   /// An export writes the note, and an import takes it from the file.
   IN_ZONE_FILE,

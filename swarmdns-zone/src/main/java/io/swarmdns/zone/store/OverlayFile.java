@@ -1,6 +1,5 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
@@ -24,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 /// throughout the file.
 ///
 /// The caller must keep the versions alive. Not thread-safe.
-@Internal
 public final class OverlayFile {
   private final ZoneVersion text;
   private final ZoneVersion base;

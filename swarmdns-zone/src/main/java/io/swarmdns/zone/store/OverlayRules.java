@@ -1,6 +1,5 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
@@ -69,7 +68,6 @@ public final class OverlayRules {
   }
 
   /// Returns the change that marks an RRset of an overlay as an override.
-  @Internal
   public static RRsetChange overriding(ZoneVersion overlay, DomainName owner, int type) {
     int mark = NoteKind.OVERRIDE.on(type);
     return new RRsetChange(owner, mark, overlay.notes().at(owner).get(mark), MARK);

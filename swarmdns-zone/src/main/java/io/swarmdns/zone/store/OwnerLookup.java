@@ -1,6 +1,5 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ParsedName;
@@ -45,7 +44,6 @@ public final class OwnerLookup {
   }
 
   /// Visits the names at or below `top` in canonical order, except those with only NSEC3 records.
-  @Internal
   public void forEachAtOrBelow(ZoneVersion version, DomainName top, Consumer<DomainName> visitor) {
     var nodes = cursor(version, top);
     for (long node = nodes.next(); node != 0; node = nodes.next()) {

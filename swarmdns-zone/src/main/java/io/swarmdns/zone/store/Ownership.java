@@ -1,12 +1,10 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import java.util.Map;
 
 /// The party that decides the content of an RRset.
-@Internal
 public enum Ownership {
   /// A person or a program, through an edit, a zone file or a primary server.
   AUTHOR,

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
@@ -14,7 +13,6 @@ import java.util.Objects;
 /// signatures are suspended: they count as expired, and record the serial that they cover. Until
 /// the signer replaces them, DNS clients get the former SOA record with its original signatures
 /// ([ZoneVersion#served]). See docs/formats/zone-stream.md.
-@Internal
 public final class PendingSerial {
   // Offsets in the RDATA of an RRSIG record (RFC 4034 §3.1).
   private static final int LABELS_AT = 3;

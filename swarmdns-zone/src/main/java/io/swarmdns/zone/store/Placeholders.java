@@ -1,6 +1,5 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
@@ -27,7 +26,7 @@ public final class Placeholders {
 
   /// The MNAME of the placeholder SOA record of a zone that answers nothing; written from feature
   /// level 11 on.
-  @Internal public static final String SUSPENDED = "suspended.swarmdns.invalid.";
+  public static final String SUSPENDED = "suspended.swarmdns.invalid.";
 
   private static final byte[] SUSPENDED_WIRE = DomainName.parse(SUSPENDED).wire();
 
@@ -63,7 +62,6 @@ public final class Placeholders {
 
   /// Returns whether the zone's SOA record is disabled, or the zone is a secondary zone without
   /// data. Earlier releases gave the latter the ordinary placeholder, with serial 0.
-  @Internal
   public static boolean isSuspended(ZoneVersion zone) {
     return startsWith(zone, RrType.SOA, SUSPENDED_WIRE)
         || (zone.serial() == 0 && startsWith(zone, RrType.SOA, WIRE));
@@ -104,7 +102,6 @@ public final class Placeholders {
   }
 
   /// Like [#matches(String, String)], for a whole RRset.
-  @Internal
   public static boolean matches(int type, RRsetData rrset) {
     return (type == RrType.SOA || type == RrType.NS)
         && rrset.records().stream()

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
@@ -49,7 +48,6 @@ public final class Proposal implements Proposed {
   }
 
   /// Returns the dynamic RRsets that a zone has before this proposal changes it.
-  @Internal
   public UpdatedRRsets updatedBefore(ZoneId zone) {
     for (var step : steps) {
       if (step.zone().equals(zone)) {

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
@@ -17,7 +16,6 @@ import java.util.stream.Stream;
 ///
 /// @param zone the zone in the backup, with any hash seed; the caller keeps it alive
 /// @param as the ID of the restored zone
-@Internal
 public record SavedZone(ZoneVersion zone, ZoneId as) {
 
   /// A copy is a separate zone without timed changes. Forward zones apply only to the original zone

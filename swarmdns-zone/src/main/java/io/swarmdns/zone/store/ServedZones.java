@@ -1,6 +1,5 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.limit.FloodedZones;
 import io.swarmdns.zone.memory.Epochs;
 import io.swarmdns.zone.memory.Lease;
@@ -99,7 +98,6 @@ public final class ServedZones {
     return steering;
   }
 
-  @Internal
   public FloodedZones floodedZones() {
     return floodedZones;
   }

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.steer.PlanCodec;
 import io.swarmdns.zone.steer.PlanParts;
@@ -13,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Keeps exactly the [PlanParts] that a zone's names refer to in notes at the apex. A part's ID
 /// selects the note's type, so a change of one part rarely rewrites another.
-@Internal
 public final class SharedPlans {
   private SharedPlans() {}
 

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.name.RrType;
 import java.util.List;
@@ -62,7 +61,6 @@ public final class Soa {
   }
 
   /// Returns the TTL of negative answers (RFC 2308 §5).
-  @Internal
   public static int negativeTtlSeconds(RRsetData soa) {
     byte[] data = soa.records().getFirst();
     long minimum = NetworkOrder.getInt(data, data.length - Integer.BYTES) & 0xffffffffL;

@@ -2,7 +2,6 @@ package io.swarmdns.zone.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.steer.HealthCheck.Reach;
@@ -81,7 +80,6 @@ public record SourceRecord(DomainName owner, int type, RRsetData data, Reach rea
 
   /// Returns the source records at or below a name. Their names have no nodes until their records
   /// are derived.
-  @Internal
   public static Stream<SourceRecord> atOrBelow(ZoneVersion zone, DomainName top) {
     return zone.notes().byOwner().tailMap(top, true).entrySet().stream()
         .takeWhile(each -> each.getKey().isAtOrBelow(top))
@@ -133,7 +131,6 @@ public record SourceRecord(DomainName owner, int type, RRsetData data, Reach rea
   ///
   /// @param notesAt returns the notes in which `include()` finds other LUA records
   /// @throws IllegalArgumentException if a script cannot be translated
-  @Internal
   public List<SteeringPlan> luaPlans(
       DomainName origin, Function<DomainName, Map<Integer, RRsetData>> notesAt) {
     // As in PowerDNS, an included name is relative to the zone.

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.steer.CommittedHealth;
 import io.swarmdns.zone.steer.PlanCodec;
@@ -42,7 +41,6 @@ public record SteeredRRset(int type, int ttlSeconds, SteeringPlan plan, Set<Long
   }
 
   /// Captures the health of those targets whose health affects the answers.
-  @Internal
   public static SteeredRRset of(
       int type, int ttlSeconds, SteeringPlan plan, LongPredicate healthy) {
     var own = plan.only(type);

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
@@ -84,7 +83,6 @@ public record TextBesideUpdates(ZoneVersion version, List<RRsetChange> left) {
 
   /// Keeps the addresses of another writer beside an existing ALIAS record. An export omits these
   /// addresses, so the ALIAS record in the file would otherwise replace them.
-  @Internal
   public static void keepFixedFamily(
       ZoneVersion text, ZoneVersion before, DomainName owner, int type) {
     var current = before.notes().at(owner);

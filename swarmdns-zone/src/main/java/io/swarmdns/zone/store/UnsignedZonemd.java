@@ -1,6 +1,5 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import java.util.ArrayList;
@@ -20,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A signed zone is left to its signer. The callers exclude secondary zones, and keep the versions
 /// alive.
-@Internal
 public final class UnsignedZonemd {
   private UnsignedZonemd() {}
 

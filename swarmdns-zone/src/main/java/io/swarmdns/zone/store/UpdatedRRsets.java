@@ -1,6 +1,5 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import java.util.List;
@@ -33,7 +32,6 @@ public record UpdatedRRsets(PSet<Key> all) {
   }
 
   /// Returns the set that results from applying the changes to the zone.
-  @Internal
   public UpdatedRRsets after(List<RRsetChange> changes) {
     var now = all;
     for (var change : changes) {
@@ -46,7 +44,6 @@ public record UpdatedRRsets(PSet<Key> all) {
   }
 
   /// Every edit changes the SOA record. Signatures and notes belong to the RRset that they cover.
-  @Internal
   public static boolean tracks(int type) {
     return type != RrType.SOA && type != RrType.RRSIG && !NoteKind.isNote(type);
   }

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import java.util.Arrays;
@@ -13,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 
 /// The questions that a zone version must neither answer nor deny, because its data is only
 /// provisional. Immutable; lookups do not allocate.
-@Internal
 public final class WithheldAnswers {
   /// Pseudo-types in keys: the name exists, and the name has a wildcard.
   public static final int NAME = -1;

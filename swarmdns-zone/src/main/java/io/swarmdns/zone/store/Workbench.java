@@ -1,6 +1,5 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ParsedName;
@@ -29,14 +28,12 @@ public final class Workbench {
   }
 
   /// Returns a recycled instance if possible. This is for callers that build one zone per thread.
-  @Internal
   public static Workbench obtain(NameHash hasher) {
     var spare = SPARES.poll();
     return spare != null && spare.hasher.equals(hasher) ? spare : new Workbench(hasher);
   }
 
   /// Offers this instance to [#obtain]. The caller must not use the instance afterwards.
-  @Internal
   public void recycle() {
     var _ = SPARES.offer(this);
   }

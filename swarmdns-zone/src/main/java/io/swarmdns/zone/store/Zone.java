@@ -1,6 +1,5 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ZoneId;
@@ -62,7 +61,6 @@ public final class Zone {
     return current;
   }
 
-  @Internal
   public ZoneCounters counters() {
     return counters;
   }

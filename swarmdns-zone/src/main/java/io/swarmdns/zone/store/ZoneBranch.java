@@ -1,6 +1,5 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
@@ -16,7 +15,6 @@ import java.util.TreeMap;
 /// Builds the version that a zone would have after some changes, for checks that run outside the
 /// commit lock. Such a version is never published, and is neither validated nor signed.
 /// Thread-safe.
-@Internal
 public final class ZoneBranch {
   private ZoneBranch() {}
 

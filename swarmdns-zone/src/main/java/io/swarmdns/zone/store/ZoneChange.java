@@ -1,6 +1,5 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import java.util.List;
 import java.util.Map;
@@ -114,7 +113,6 @@ public sealed interface ZoneChange {
   ///
   /// @param edit an [Authored] or an [Update] change
   /// @param marks whether an RRset is dynamic afterwards, where the edit decides this itself
-  @Internal
   record KeepingDynamic(ZoneChange edit, Map<UpdatedRRsets.Key, Boolean> marks)
       implements ZoneChange {
     public KeepingDynamic {

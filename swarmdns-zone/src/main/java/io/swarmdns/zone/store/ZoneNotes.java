@@ -1,6 +1,5 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import java.util.List;
 import java.util.function.IntPredicate;
@@ -39,20 +38,17 @@ public record ZoneNotes(TreePMap<DomainName, TreePMap<Integer, RRsetData>> byOwn
         .toList();
   }
 
-  @Internal
   @FunctionalInterface
   public interface Visitor {
     void visit(DomainName owner, int type, RRsetData note);
   }
 
-  @Internal
   public void forEach(Visitor visitor) {
     byOwner.forEach(
         (owner, notes) -> notes.forEach((type, note) -> visitor.visit(owner, type, note)));
   }
 
   /// Returns the notes of the given types.
-  @Internal
   public ZoneNotes filter(IntPredicate types) {
     var kept = this;
     for (var name : byOwner.entrySet()) {

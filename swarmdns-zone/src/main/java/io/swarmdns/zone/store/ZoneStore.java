@@ -1,6 +1,5 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.memory.Epochs;
 import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.DomainName;
@@ -392,7 +391,6 @@ public final class ZoneStore {
   }
 
   /// Like [#previewInViews], but the overlays follow their base zones, as they do in a commit.
-  @Internal
   public <T> T previewWithOverlays(
       List<InView<ZoneChange>> changes,
       List<InView<Precondition>> preconditions,
@@ -514,7 +512,6 @@ public final class ZoneStore {
   /// `reader`, under the commit lock.
   ///
   /// @return false if the proposal has been discarded
-  @Internal
   public synchronized boolean inspect(
       Proposal newest,
       ZoneId zone,
@@ -530,7 +527,6 @@ public final class ZoneStore {
 
   /// Returns the results for a zone of the pending proposals other than the given one, oldest
   /// first.
-  @Internal
   public synchronized List<ZoneResult> otherPendingResults(Proposal own, ZoneId zone) {
     return proposals.steps(zone).stream()
         .filter(step -> !own.steps().contains(step))
@@ -542,7 +538,6 @@ public final class ZoneStore {
   /// listeners know the returned version, unless the wait has timed out.
   ///
   /// @return the zone's published serial; empty if the zone does not exist
-  @Internal
   public synchronized OptionalInt awaitPending(ZoneId zone, Duration timeout)
       throws InterruptedException {
     var awaited = proposals.steps(zone);

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.memory.Counted;
 import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.memory.Region;
@@ -83,20 +82,17 @@ public final class ZoneVersion extends Counted {
   }
 
   /// Like [#ofImage(Region, long, long, DomainName)], for a zone in any view.
-  @Internal
   public static ZoneVersion ofImageInView(Region region, long address, long length, ZoneId id) {
     return of(ZoneImage.at(region, address, length, id));
   }
 
   /// Returns the content of the base image, without edits and notes. The caller must release it.
-  @Internal
   public ZoneVersion withoutEdits() {
     image.region().retain();
     return of(image);
   }
 
   /// Returns an object that is the same for all versions with this base image.
-  @Internal
   public Object imageKey() {
     return image;
   }
@@ -171,7 +167,6 @@ public final class ZoneVersion extends Counted {
 
   /// Writes the absolute name of a node to an address, and returns its length. May write up to
   /// seven further bytes.
-  @Internal
   public int copyName(long node, long to) {
     int length = OwnerNode.nameLength(node);
     Memory.copyWords(OwnerNode.name(node), to, length);
@@ -182,7 +177,6 @@ public final class ZoneVersion extends Counted {
   }
 
   /// See [UsageKeys#ofZone].
-  @Internal
   public long usageHash(UsageKeys keys) {
     return keys.ofZone(originWire, id().view());
   }
@@ -295,7 +289,6 @@ public final class ZoneVersion extends Counted {
   }
 
   /// Returns null if this published version answers every question.
-  @Internal
   public @Nullable WithheldAnswers withheld() {
     return withheld;
   }
@@ -306,7 +299,6 @@ public final class ZoneVersion extends Counted {
 
   /// Returns the IDs of the zones whose pools and drains apply: this zone, and the base zone of an
   /// overlay.
-  @Internal
   public List<String> steeringScopes() {
     var owner = keyOwner();
     return owner.equals(id())
@@ -323,7 +315,6 @@ public final class ZoneVersion extends Counted {
 
   /// Returns the content for answers and transfers, which differs from this published version only
   /// during a [PendingSerial]. The result is valid as long as this version is.
-  @Internal
   public ZoneVersion served() {
     return substitute == null ? this : substitute;
   }
@@ -397,7 +388,6 @@ public final class ZoneVersion extends Counted {
   }
 
   /// Returns the address of the hash bucket that [#find] will read.
-  @Internal
   public long bucketAddress(long hash) {
     return image.firstBucket(hash);
   }

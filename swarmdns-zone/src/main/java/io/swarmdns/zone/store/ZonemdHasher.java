@@ -1,6 +1,5 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.SortKey;
@@ -21,7 +20,6 @@ import java.util.TreeMap;
 ///
 /// The zone is read once. Memory use depends on the owner name with the most data, not on the size
 /// of the zone.
-@Internal
 public final class ZonemdHasher {
   /// The size limit, in records, up to which a zone's digest is recomputed with every edit. At this
   /// size the digest takes 4 ms, during which other edits wait. A million records take half a

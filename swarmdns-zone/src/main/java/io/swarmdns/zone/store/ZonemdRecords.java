@@ -1,6 +1,5 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import java.nio.ByteBuffer;
@@ -10,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Separates the two parts of ZONEMD records (RFC 8976 §2.2). An author chooses the TTL, the scheme
 /// and the hash algorithm, whereas the serial and the digest follow from the zone's content.
-@Internal
 public final class ZonemdRecords {
   private static final int SCHEME_AT = 4;
   private static final int ALGORITHM_AT = 5;

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.text;
 
-import io.swarmdns.system.Internal;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
@@ -18,7 +17,6 @@ public record AddressBits(long high, long low) {
   }
 
   /// An IPv4-mapped address becomes an IPv4 address.
-  @Internal
   public InetAddress address() {
     try {
       return InetAddress.getByAddress(

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.text;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
@@ -22,7 +21,6 @@ import java.util.stream.LongStream;
 /// The comments with which an export names its view, and describes an overlay. They are not
 /// directives, so that other servers can load the file. Not thread-safe.
 
-@Internal
 public final class ExportComments {
   private static final String PREFIX = "swarmdns: ";
   private static final Pattern LINE =

@@ -1,9 +1,7 @@
 package io.swarmdns.zone.text;
 
-import io.swarmdns.system.Internal;
 
 /// The program that wrote a zone file, as far as it changes the file's meaning.
-@Internal
 public enum ExportDialect {
   STANDARD,
   /// Names in record data are absolute, with or without the final dot, and text is exported as one

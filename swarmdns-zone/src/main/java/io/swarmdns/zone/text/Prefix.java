@@ -1,6 +1,5 @@
 package io.swarmdns.zone.text;
 
-import io.swarmdns.system.Internal;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.regex.Pattern;
@@ -98,7 +97,6 @@ public record Prefix(InetAddress address, int length) {
   }
 
   /// Returns the highest address of the network.
-  @Internal
   public InetAddress last() {
     byte[] bytes = address.getAddress();
     for (int bit = length; bit < 8 * bytes.length; bit++) {

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.text;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.text.Problem.Severity;
 import java.util.ArrayList;
@@ -56,7 +55,6 @@ public final class Problems {
   }
 
   /// Warns that the records of an RRset have different TTLs (RFC 2181 §5.2).
-  @Internal
   public void warnOfDifferentTtl(
       String file, int line, String owner, String type, int ttlSeconds, int earlierSeconds) {
     warning(
@@ -121,13 +119,11 @@ public final class Problems {
   }
 
   /// Returns whether a problem concerns an `$INCLUDE` directive whose file cannot be read.
-  @Internal
   public boolean isFailedInclude(Problem problem) {
     return failedIncludes.contains(new Position(problem.file(), problem.line()));
   }
 
   /// Returns the view and the overlay that the comments of an export describe.
-  @Internal
   public ExportComments comments() {
     return comments;
   }

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.text;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,7 +32,6 @@ public final class ZoneExportReader {
   }
 
   /// Reads a file with the meaning that its exporter gave it.
-  @Internal
   public static List<SourceFile> read(
       TextSource text,
       ExportDialect dialect,

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.text;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.AsciiNames;
 import io.swarmdns.zone.name.DomainName;
 import java.io.IOException;
@@ -61,7 +60,6 @@ public record ZoneFileNames(String suffix) {
 
   /// Returns a warning if a name that was derived from a file name is unlikely to be the zone's
   /// name. BIND's files often have names such as `db.local` or `db.192.168.1`.
-  @Internal
   public static Optional<String> doubtAbout(Path file, DomainName derived) {
     var name = derived.toString();
     int lastLabel = name.lastIndexOf('.', name.length() - 2) + 1;

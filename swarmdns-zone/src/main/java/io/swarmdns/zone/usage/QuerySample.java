@@ -1,6 +1,5 @@
 package io.swarmdns.zone.usage;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.select.Variants;
@@ -10,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 
 /// A reusable copy of one query's details, which an event loop fills for a [SampleRing] or a
 /// [QueryTail].
-@Internal
 public final class QuerySample {
   private static final int KEYS_MAX = 16;
 

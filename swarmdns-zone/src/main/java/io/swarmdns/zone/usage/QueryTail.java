@@ -1,6 +1,5 @@
 package io.swarmdns.zone.usage;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.limit.Network;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
@@ -10,7 +9,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Receives the first queries that match a filter, and counts the others. Lock-free.
-@Internal
 public final class QueryTail {
   private static final int CAPACITY = 50;
 

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.usage;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.message.Query;
 import io.swarmdns.zone.name.Rcode;
@@ -9,7 +8,6 @@ import java.util.List;
 import java.util.Locale;
 
 /// The outcome of a query. The order matches the protobuf message `ResponseCounts`, and is stored.
-@Internal
 @SuppressWarnings("EnumOrdinal")
 public enum ResponseClass {
   NOERROR,

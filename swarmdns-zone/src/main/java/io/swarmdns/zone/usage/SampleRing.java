@@ -1,6 +1,5 @@
 package io.swarmdns.zone.usage;
 
-import io.swarmdns.system.Internal;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -11,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 /// all sampled, so that light traffic is counted exactly. The probability then halves as the ring
 /// fills, and the weight doubles, so a flood costs little more. One producer and one consumer;
 /// lock-free.
-@Internal
 public final class SampleRing {
   private static final int EXACT_SAMPLES = 256;
   private static final int SAMPLES_PER_HALVING = 24;

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.usage;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.limit.Network;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 /// Connects the query engines of a node with the collector of its statistics. The engines write
 /// exact counts ([ZoneCounters]), the time of each RRset's last answer ([UsageTable]), and samples
 /// ([SampleRing]). Thread-safe, but only one thread at a time may drain.
-@Internal
 public final class TrafficSink {
   private static final int POSTPONED_MAX = 20_000;
 

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.usage;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
@@ -10,7 +9,6 @@ import io.swarmdns.zone.name.ZoneId;
 ///
 /// @param seed a secret of the node, so that a zone's editors cannot choose a name that shares the
 ///   key of another zone's RRset
-@Internal
 public record UsageKeys(long seed) {
   static final int BITS = 40;
   private static final long MULTIPLIER = 0x9e3779b97f4a7c15L;

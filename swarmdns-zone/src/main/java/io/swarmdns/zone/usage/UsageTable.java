@@ -1,6 +1,5 @@
 package io.swarmdns.zone.usage;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.memory.Counted;
 import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.memory.Region;
@@ -14,7 +13,6 @@ import java.util.stream.LongStream;
 ///
 /// The table is separate from the zone images, so that those stay immutable, and so that edits,
 /// compaction and moves need not carry the times along.
-@Internal
 public final class UsageTable extends Counted {
   private static final int TICK_SECONDS = 5;
   private static final int TICK_BITS = Long.SIZE - UsageKeys.BITS;

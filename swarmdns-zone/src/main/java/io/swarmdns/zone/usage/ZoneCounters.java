@@ -1,6 +1,5 @@
 package io.swarmdns.zone.usage;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.ZoneId;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -12,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 /// The queries of one zone that have not been collected yet, by [ResponseClass]. All event loops
 /// share the counters, so that their memory does not grow with zones times cores. An event loop
 /// adds consecutive queries of a zone at once. Lock-free.
-@Internal
 public final class ZoneCounters {
   private static final VarHandle VALUES = MethodHandles.arrayElementVarHandle(int[].class);
 

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.view;
 
-import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.AddressBits;
@@ -53,7 +52,6 @@ public final class Views {
   }
 
   /// Returns the names of all views, including the default view.
-  @Internal
   public Set<String> names() {
     return Collections.unmodifiableSet(byName.keySet());
   }
@@ -97,7 +95,6 @@ public final class Views {
   }
 
   /// Returns the IDs that a zone would have in the other views that serve it.
-  @Internal
   public List<ZoneId> servedAs(ZoneId zone, Predicate<ZoneId> exists) {
     return definitions.stream()
         .map(view -> new ZoneId(zone.origin(), view.name()))
