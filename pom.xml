@@ -48,11 +48,13 @@
     <awssdk.version>2.61.10</awssdk.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <commonmark.version>0.33.0</commonmark.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <errorprone.version>2.54.0</errorprone.version>
     <fastcsv.version>4.4.1</fastcsv.version>
     <grpc.version>1.86.0</grpc.version>
     <gson.version>2.15.0</gson.version>
+    <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <httpcore.version>5.5.1</httpcore.version>
     <jazzer.version>0.30.0</jazzer.version>
@@ -65,12 +67,12 @@
     <netty.version>4.2.22.Final</netty.version>
     <nullaway.version>0.14.4</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
-    <pitest.version>1.30.2</pitest.version>
+    <pitest.version>1.31.0</pitest.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
-    <pcollections.version>5.0.0</pcollections.version>
+    <pcollections.version>6.0.0</pcollections.version>
     <protobuf.version>4.37.1</protobuf.version>
-    <acme4j.version>4.0.0</acme4j.version>
-    <nimbus.version>10.11.2</nimbus.version>
+    <acme4j.version>5.1.0</acme4j.version>
+    <nimbus.version>11.0</nimbus.version>
     <ratis.version>3.3.1</ratis.version>
     <reactor.version>3.9.1</reactor.version>
     <s3mock.version>5.2.3</s3mock.version>
@@ -301,6 +303,21 @@
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
         <version>${slf4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.slf4j</groupId>
+        <artifactId>jul-to-slf4j</artifactId>
+        <version>${slf4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.guava</groupId>
+        <artifactId>guava</artifactId>
+        <version>${guava.version}</version>
       </dependency>
       <dependency>
         <groupId>ch.qos.logback</groupId>

@@ -106,7 +106,7 @@ record AcmeOrder(
       edit.getContacts().clear();
       edit.addEmail(request.getEmail()).commit();
     }
-    progress.save(next -> next.setAccountUrl(login.getAccountLocation().toString()));
+    progress.save(next -> next.setAccountUrl(login.getAccount().getLocation().toString()));
     return login;
   }
 
