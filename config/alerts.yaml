@@ -117,10 +117,7 @@ groups:
           summary: "The disk of {{ $labels.instance }} is predicted to be full within a day"
           description: "A node with a full disk rejects changes. Free space on the file system of the data directory, or enlarge the disk."
       - alert: SwarmdnsDiskLow
-        # Nodes of earlier versions do not report their threshold, which is 1 GiB.
-        expr: >-
-          swarmdns_swarm_disk_free_bytes
-          < (swarmdns_swarm_disk_warning_bytes or 0 * swarmdns_swarm_disk_free_bytes + 2^30)
+        expr: swarmdns_swarm_disk_free_bytes < swarmdns_swarm_disk_warning_bytes
         for: 5m
         labels: {severity: warning}
         annotations:

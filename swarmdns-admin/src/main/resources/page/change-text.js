@@ -85,7 +85,7 @@ export async function describeChange(origin, entry) {
   if (entry.deleted) return "deleted";
   if (entry.whole_zone) return entry.created ? "created" : "whole zone replaced";
   if (keepsSerial(entry)) return "changed without a new serial";
-  // An older node reports only the total, which includes the SOA record.
+  // An entry from an older release has only the total, which includes the SOA record.
   const authored = entry.rrsets_authored ?? entry.rrsets_changed - 1;
   const plan = authored <= DETAILED_RRSETS_MAX && (await differenceOf(origin, entry).catch(() => undefined));
   if (!plan) return `${count(authored, "RRset")} changed`;

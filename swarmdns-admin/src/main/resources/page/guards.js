@@ -22,7 +22,7 @@ import { relative, sentence, ttl, when } from "./words.js";
 const GUARDS = ["in-use", "mass-deletion", "locked"];
 const EFFECTS_MAX = 10;
 
-/** @param {Effects} [effects] absent in the reply of an older node */
+/** @param {Effects} [effects] */
 export const listedEffects = (effects) => (effects?.answers ?? []).filter(({ outcome }) => outcome !== "ADDED");
 
 /** @param {Effects} [effects] */

@@ -43,14 +43,6 @@ let nodesDown = 0;
 const downBadge = () => nodesDown > 0 && [" ", dot("wrong"), h("span", `${nodesDown} down`)];
 let shown = new AbortController();
 
-/** Earlier releases had separate views for the settings and the traffic of a zone. Their bookmarks lead to the tabs. */
-function followOldAddress() {
-  const [path, search] = location.hash.slice(2).split("?");
-  const { name, zone, since } = Object.fromEntries(new URLSearchParams(search));
-  if (path === "zone-settings") history.replaceState(null, "", `#/zone${query({ name, tab: "settings" })}`);
-  if (path === "traffic" && zone)
-    history.replaceState(null, "", `#/zone${query({ name: zone, tab: "traffic", since })}`);
-}
 
 /** @param {string} name the name of the current view */
 function showTabs(name) {
@@ -79,7 +71,6 @@ function failure(error, signal) {
 
 /** Renders the current view. A view receives its parameters, a signal that aborts on leaving, and a redraw function. */
 async function show() {
-  followOldAddress();
   menu.ariaExpanded = "false";
   const [path, search] = location.hash.slice(2).split("?");
   const name = VIEWS.has(path) ? path : "overview";

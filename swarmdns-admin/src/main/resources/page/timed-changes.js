@@ -107,7 +107,7 @@ export class TimedChanges {
     this.#ended = ended;
   }
 
-  /** An older node has no such route, and a key for single names has no access to it. */
+  /** A key for single names has no access to this route, and the zone may have been deleted. */
   async load() {
     const list = await get(`${zonePath(this.#origin)}/timed-changes`).catch((error) => {
       if (![403, 404].includes(error.status)) throw error;
@@ -185,12 +185,8 @@ export class TimedChanges {
   async #end(change, verb) {
     const cancellation = change.started ? "Revert now" : "Drop the change";
     const path = this.#path(change, verb.toLowerCase());
-    // A holder of version 0.3.0 has no preview.
-    const plans = await send("POST", `${path}?dry_run`).catch((error) => {
-      if (error.status < 500) throw error;
-    });
-    const content =
-      plans && verb === "Cancel" ? preview(plans) : [details(change), effectFields(plans?.[0].summary.effects)];
+    const plans = await send("POST", `${path}?dry_run`);
+    const content = verb === "Cancel" ? preview(plans) : [details(change), effectFields(plans[0].summary.effects)];
     dialog(
       `${verb} change ${change.id}`,
       content,

@@ -19,9 +19,6 @@ import { source } from "./zones.js";
 
 const TABS = { records: "Records", traffic: "Traffic", history: "History", dnssec: "DNSSEC", settings: "Settings" };
 
-/** @type {Values} the tabs of earlier releases, for their bookmarks */
-const FORMER_TABS = { protection: "settings", more: "settings" };
-
 const HISTORY_STEP = 25;
 const HISTORY_MAX = 1000;
 const RELOAD_DELAY_MILLIS = 1000;
@@ -73,7 +70,7 @@ class ZoneView {
     this.#list = new RecordList(origin, filter, this.#reload, (/** @type {() => unknown} */ action) =>
       this.#records.afterEditor(action),
     );
-    this.#tabs = new TabList("Parts of the zone", TABS, FORMER_TABS[tab] ?? tab, () => this.#tabChanged());
+    this.#tabs = new TabList("Parts of the zone", TABS, tab, () => this.#tabChanged());
     addEventListener("keydown", (event) => this.#pressed(event), { signal });
     this.#followChanges(signal);
   }

@@ -22,8 +22,6 @@ class SocketsCommandTest {
       assertEquals(0, cli.run("admin", "sockets", "guarded").code());
       assertTrue(cluster.sockets.getGuarded());
       assertEquals("{\"sockets\":\"guarded\"}", json(cli.run("admin", "sockets", "-o", "json")));
-      assertEquals(
-          "{\"outcome\":\"done\"}", json(cli.run("admin", "sockets", "open", "-o", "json")));
       assertEquals(2, cli.run("admin", "sockets", "shut").code());
     }
   }

@@ -8,14 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.TextFormat;
 import io.grpc.Status;
 import io.swarmdns.admin.rpc.ApiKeys;
-import io.swarmdns.admin.rpc.SettingsChanges;
-import io.swarmdns.authority.settings.FeatureLevel;
-import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.ApiKey;
 import io.swarmdns.proto.NewApiKey;
-import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.testkit.time.AlwaysTrustedClock;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,19 +32,11 @@ class ApiKeysTest {
   void start(@TempDir Path directory) throws Exception {
     node = new TestNode(directory);
     keys = new ApiKeys(node.context.settings(), node.context.random(), node.context.clock());
-    setLevel(FeatureLevel.CURRENT);
   }
 
   @AfterEach
   void stop() {
     node.close();
-  }
-
-  private void setLevel(int level) throws Exception {
-    node.set(
-        SettingsChanges.setting(Kind.FEATURE_LEVEL, Settings.SINGLETON)
-            .setFeatureLevel(level)
-            .build());
   }
 
   private NewApiKey create(String key) throws Exception {
@@ -96,17 +84,6 @@ class ApiKeysTest {
         "name: 'k' level: OWNER manage_cluster: true");
     assertTrue(exists(manager));
     assertTrue(exists(create("name: 'k' level: OWNER")));
-  }
-
-  @Test
-  void aKeyIsRejectedWhileAnOlderNodeWouldIgnoreAPartOfIt() throws Exception {
-    var code = Status.Code.FAILED_PRECONDITION;
-    setLevel(FeatureLevel.HTTP);
-    assertRejected(code, "upgrade", "name: 'k' level: OWNER manage_cluster: true");
-    assertRejected(
-        code, "upgrade", "name: 'k' level: EDITOR zones: 'a.test' include_private: true");
-    setLevel(FeatureLevel.HTTP - 1);
-    assertRejected(code, "upgrade", "name: 'k' level: EDITOR");
   }
 
   @Test

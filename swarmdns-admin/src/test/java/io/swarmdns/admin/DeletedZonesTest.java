@@ -20,7 +20,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.swarmdns.authority.edit.EditOutcome;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.RetentionTime;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.DeletedZoneExpiry;
@@ -133,7 +132,6 @@ class DeletedZonesTest {
 
   @Test
   void aDeletedZoneExpiresAfterThirtyDays() throws Exception {
-    setLevel(FeatureLevel.CURRENT);
     long startMillis = n1.context.clock().millis();
     createEditAndDelete(0);
 
@@ -194,17 +192,8 @@ class DeletedZonesTest {
     assertEquals(99, zone(n1, NAME).getSerial());
   }
 
-  private void setLevel(int level) throws Exception {
-    n1.set(
-        Setting.newBuilder()
-            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))
-            .setFeatureLevel(level)
-            .build());
-  }
-
   @Test
   void aZoneThatIsRecreatedInAnotherGroupContinuesItsSerial() throws Exception {
-    setLevel(FeatureLevel.CURRENT);
     createEditAndDelete(0);
     assertCommitted(edit(n1, createZone(NAME, 2)));
     assertEquals(3, zone(n1, NAME).getSerial());
@@ -221,7 +210,6 @@ class DeletedZonesTest {
 
   @Test
   void aSerialThatAnotherGroupHasUsedGetsNoIxfr() throws Exception {
-    setLevel(FeatureLevel.CURRENT);
     createEditAndDelete(2);
     n1.set(
         Setting.newBuilder()
@@ -249,13 +237,6 @@ class DeletedZonesTest {
     } finally {
       next.release();
     }
-  }
-
-  @Test
-  void noSerialIsStoredInTheSettingsWhileOlderNodesRun() throws Exception {
-    setLevel(FeatureLevel.RECOVERY);
-    createEditAndDelete(2);
-    assertEquals(List.of(), n1.state.settings().all(Kind.DELETED_ZONE_SERIAL));
   }
 
   @Test

@@ -14,8 +14,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.authority.edit.EditOutcome;
-import io.swarmdns.authority.settings.FeatureLevel;
-import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.DerivationSubmitter;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.DiffRequest;
@@ -23,8 +21,6 @@ import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.HistoryEntry;
 import io.swarmdns.proto.HistoryRequest;
 import io.swarmdns.proto.Refused;
-import io.swarmdns.proto.Setting;
-import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneText;
@@ -77,7 +73,6 @@ class DerivedRecordsTest {
 
   @BeforeEach
   void createAlias() throws Exception {
-    setLevel(FeatureLevel.CURRENT);
     assertCommitted(edit(node, createZone(name)));
     assertCommitted(edit(node, setAddress(name, STATIC)));
     assertCommitted(edit(node, setAlias("lb.example.net.")));
@@ -253,21 +248,6 @@ class DerivedRecordsTest {
     var changeset = Changeset.newBuilder().setRequestId(node.requestId()).addZones(edit);
     var scoped = SubmitRequest.newBuilder().setChangeset(changeset).addZonesAllowed(name);
     return node.leader.submit(scoped.build()).join();
-  }
-
-  @Test
-  void sourceRecordsRequireTheirFeatureLevel() throws Exception {
-    setLevel(FeatureLevel.STEERING - 1);
-    assertRefused(Refused.Kind.INVALID, edit(node, setAlias("a.")));
-    for (var zone : List.of(name, "new." + name)) {
-      var reply = node.importText(node.header(zone), ZONE + "x 300 ALIAS a.\n").getLast();
-      assertTrue(reply.getRefused().toString().contains("upgrade all nodes"), reply::toString);
-    }
-  }
-
-  private static void setLevel(int level) throws Exception {
-    var key = Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON);
-    node.set(Setting.newBuilder().setKey(key).setFeatureLevel(level).build());
   }
 
   private ZoneEdit.Builder zone() {

@@ -11,16 +11,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
-import io.swarmdns.authority.settings.FeatureLevel;
-import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.CheckSigningRequest;
 import io.swarmdns.proto.EndSigningRequest;
 import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.Operations;
 import io.swarmdns.proto.RRsetText;
 import io.swarmdns.proto.RollKeysRequest;
-import io.swarmdns.proto.Setting;
-import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.proto.SigningCheck;
 import io.swarmdns.proto.SigningCheck.ChainOfTrust;
@@ -75,11 +71,6 @@ class DnssecCheckTest {
   @BeforeEach
   void start() throws Exception {
     node = new TestNode(directory);
-    node.set(
-        Setting.newBuilder()
-            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))
-            .setFeatureLevel(FeatureLevel.CURRENT)
-            .build());
   }
 
   @AfterEach

@@ -6,13 +6,9 @@ import static io.swarmdns.admin.AdminRequests.edit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.authority.settings.FeatureLevel;
-import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.NodeRequest;
 import io.swarmdns.proto.Role;
 import io.swarmdns.proto.RollKeysRequest;
-import io.swarmdns.proto.Setting;
-import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.proto.ZoneRequest;
 import java.nio.file.Path;
@@ -34,11 +30,6 @@ class ExposedKeysTest {
   @BeforeEach
   void start() throws Exception {
     node = new TestNode(directory);
-    node.set(
-        Setting.newBuilder()
-            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))
-            .setFeatureLevel(FeatureLevel.EXTERNAL_KEYS)
-            .build());
     assertCommitted(edit(node, createZone(ZONE)));
   }
 

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.FailureTolerance.Verdict;
 import io.swarmdns.proto.GroupPart;
@@ -211,11 +210,6 @@ class FailureToleranceTest {
 
   @Test
   void spreadingWarnsOfGroupsThatDependOnOneNode() throws Exception {
-    node.set(
-        Setting.newBuilder()
-            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))
-            .setFeatureLevel(FeatureLevel.CURRENT)
-            .build());
     assertEquals("", spread(0, 2));
     assertEquals("", spread(1, 3));
     assertTrue(spread(1, 2).startsWith("each placement group has one voter"));

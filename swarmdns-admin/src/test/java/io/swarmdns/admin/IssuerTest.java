@@ -6,11 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
-import io.swarmdns.authority.settings.FeatureLevel;
-import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.peer.identity.ClusterCa;
 import io.swarmdns.proto.ReplaceIssuerRequest;
-import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.ShowIssuerRequest;
 import io.swarmdns.proto.StatusRequest;
@@ -57,14 +54,6 @@ class IssuerTest {
     assertTrue(String.valueOf(failure.getMessage()).contains(reason), failure.toString());
   }
 
-  private void raiseFeatureLevel() throws Exception {
-    node.set(
-        Setting.newBuilder()
-            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))
-            .setFeatureLevel(FeatureLevel.ISSUER_REPLACED)
-            .build());
-  }
-
   private void registerNodeKey() throws Exception {
     var enrolled = node.state.settings().get(Kind.NODE, "n1").orElseThrow();
     var withKey = enrolled.getNode().toBuilder().setKey(ByteString.copyFromUtf8("its hash"));
@@ -73,8 +62,6 @@ class IssuerTest {
 
   @Test
   void anUnsafeOrInvalidReplacementIsRejected() throws Exception {
-    assertRejected("upgrade any that run an older version", request(next));
-    raiseFeatureLevel();
     assertRejected("would lock out node n1", request(next));
     node.hasIssuerKey = false;
     assertRejected("send the request to a primary node", request(next));
@@ -93,7 +80,6 @@ class IssuerTest {
 
   @Test
   void theNewIssuerIsInstalledAndShown() throws Exception {
-    raiseFeatureLevel();
     registerNodeKey();
     var shown = node.admin().replaceIssuer(request(next).build());
     assertEquals(next.issuer().getSubjectX500Principal().getName(), shown.getName());

@@ -7,7 +7,6 @@ import static io.swarmdns.admin.AdminRequests.setAddress;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.SecondarySetting;
 import io.swarmdns.proto.Setting;
@@ -54,11 +53,6 @@ class NotifyInteropTest {
 
   private static void assertAcceptsNotify(
       TestNode node, RunningServer secondary, NotifyInteropServer peer) throws Exception {
-    node.set(
-        Setting.newBuilder()
-            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))
-            .setFeatureLevel(FeatureLevel.TRANSFERS)
-            .build());
     node.set(
         Setting.newBuilder()
             .setKey(Settings.key(Kind.TSIG_KEY, "transfer."))

@@ -16,8 +16,6 @@ import io.grpc.Status;
 import io.swarmdns.authority.dnssec.ClusterSigner;
 import io.swarmdns.authority.dnssec.jobs.SigningScheduler;
 import io.swarmdns.authority.jobs.JobScheduler;
-import io.swarmdns.authority.settings.FeatureLevel;
-import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.DiffRequest;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EndSigningRequest;
@@ -30,8 +28,6 @@ import io.swarmdns.proto.RRsetKey;
 import io.swarmdns.proto.RRsetText;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.RollKeysRequest;
-import io.swarmdns.proto.Setting;
-import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.proto.SigningPolicy;
 import io.swarmdns.proto.SigningPolicySetting;
@@ -71,11 +67,6 @@ class OverlayZonesTest {
   @BeforeEach
   void start() throws Exception {
     node = new TestNode(directory);
-    node.set(
-        Setting.newBuilder()
-            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))
-            .setFeatureLevel(FeatureLevel.CURRENT)
-            .build());
     var context = node.context;
     var signer =
         new ClusterSigner(

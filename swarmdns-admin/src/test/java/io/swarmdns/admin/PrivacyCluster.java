@@ -3,7 +3,6 @@ package io.swarmdns.admin;
 import static io.swarmdns.admin.AdminRequests.assertCommitted;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.ImportHeader;
@@ -26,16 +25,11 @@ final class PrivacyCluster implements AutoCloseable {
     node = new TestNode(directory);
     groups = List.of(node.rootGroup, node.hold(1));
     node.state.setHeldGroups(number -> Optional.of(groups.get(number).state));
-    setLevel(FeatureLevel.CURRENT);
     node.set(setting(Kind.VIEW, "office").setView(View.newBuilder().setName("office")).build());
   }
 
   static Setting.Builder setting(Kind kind, String name) {
     return Setting.newBuilder().setKey(Settings.key(kind, name));
-  }
-
-  void setLevel(int level) throws Exception {
-    node.set(setting(Kind.FEATURE_LEVEL, Settings.SINGLETON).setFeatureLevel(level).build());
   }
 
   TestGroup groupOf(String zone) {

@@ -3,9 +3,11 @@ package io.swarmdns.admin;
 import static io.swarmdns.testkit.junit.RaisedProblems.assertRaised;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.settings.FeatureLevel;
@@ -27,11 +29,13 @@ import io.swarmdns.proto.Phase;
 import io.swarmdns.proto.Role;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.Sockets;
 import io.swarmdns.proto.StatusRequest;
 import io.swarmdns.proto.VaultInfo;
 import io.swarmdns.raft.log.LogHealth;
 import io.swarmdns.raft.log.LogMember;
 import io.swarmdns.raft.log.WriteDelay;
+import io.swarmdns.testkit.junit.RaisedProblems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -124,10 +128,7 @@ class ProblemsTest {
   void warningsThatDoNotFitIntoGossipAreNotLostSilently() {
     var many =
         Collections.nCopies(100, new Problem(ProblemKind.TASK_FAILING, "a failure").since(1));
-    gossip(
-        "n2",
-        metadata ->
-            GossipedWarnings.replace(metadata.build(), many, FeatureLevel.CURRENT).toBuilder());
+    gossip("n2", metadata -> GossipedWarnings.replace(metadata.build(), many).toBuilder());
     assertRaised("more-problems", problems());
   }
 
@@ -183,6 +184,36 @@ class ProblemsTest {
     assertRaised("upgrade-needed", problems());
     node.log.health(new LogHealth.Removed());
     assertRaised("removed", problems());
+  }
+
+  private void setLevel(int level) throws Exception {
+    set(Kind.FEATURE_LEVEL, Settings.SINGLETON, setting -> setting.setFeatureLevel(level));
+  }
+
+  @Test
+  void theNodesThatDelayAnUpgradeAreNamed() throws Exception {
+    setLevel(FeatureLevel.FLOOR);
+    node.updateMetadata("n2", it -> it.setFeatureLevel(FeatureLevel.FLOOR));
+    node.enrol("n3", Role.PRIMARY, false);
+    assertRaised("upgrade-pending", problems());
+    assertTrue(problems().toString().contains("the current version: n2, n3"));
+
+    setLevel(FeatureLevel.FLOOR - 1);
+    node.updateMetadata("n2", it -> it.setFeatureLevel(FeatureLevel.FLOOR - 1).setVersion("0.3.0"));
+    assertRaised("upgrade-needed", problems());
+    assertTrue(problems().toString().contains("n2 runs version 0.3.0"));
+    var status = node.admin().getStatus(StatusRequest.getDefaultInstance());
+    assertFalse(status.getVerdict().getEditable());
+  }
+
+  @Test
+  void openSocketsAreReportedAndCannotBeChosen() throws Exception {
+    node.enrol("n3", Role.WITNESS, true);
+    assertRaised("open-sockets", problems());
+    var _ = node.admin().setSockets(Sockets.newBuilder().setGuarded(true).build());
+    assertThrows(
+        StatusRuntimeException.class, () -> node.admin().setSockets(Sockets.getDefaultInstance()));
+    assertFalse(RaisedProblems.isRaised("open-sockets", problems()));
   }
 
   @Test

@@ -12,9 +12,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
 import io.grpc.Status;
 import io.swarmdns.authority.settings.BackupProgress;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.RetentionTime;
-import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.backup.vault.Lineages;
 import io.swarmdns.cluster.clock.ClockFile;
 import io.swarmdns.cluster.clock.ClockMonitor;
@@ -64,7 +62,6 @@ class RetentionJobTest {
     n2 = new TestNode("n2", directory.resolve("n2"), cluster);
     n1.enrol("n1", Role.PRIMARY, true);
     n1.enrol("n2", Role.PRIMARY, true);
-    setLevel(FeatureLevel.CURRENT);
     n1.hold(2);
     n2.open(2);
     clock =
@@ -98,11 +95,6 @@ class RetentionJobTest {
 
   private void set(String setting) throws Exception {
     n1.set(TextFormat.parse(setting, Setting.class));
-  }
-
-  private void setLevel(int level) throws Exception {
-    var key = Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON);
-    n1.set(Setting.newBuilder().setKey(key).setFeatureLevel(level).build());
   }
 
   private TestGroup group(int number) {
@@ -257,10 +249,8 @@ class RetentionJobTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, n1, true", "1, n1, false", "0, n2, false"})
-  void theLeaderStartsTheRetentionTimeOnceAllNodesSupportIt(
-      int levelsBehind, String leader, boolean starts) throws Exception {
-    setLevel(FeatureLevel.RETENTION_TIME - levelsBehind);
+  @CsvSource({"n1, true", "n2, false"})
+  void theLeaderStartsTheRetentionTime(String leader, boolean starts) throws Exception {
     log(0).elect(leader);
 
     poll();

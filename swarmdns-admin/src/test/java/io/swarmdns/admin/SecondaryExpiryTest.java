@@ -6,12 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.authority.restore.RecoverySerials;
-import io.swarmdns.authority.settings.FeatureLevel;
-import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.FollowPrimariesRequest;
 import io.swarmdns.proto.HistoryRequest;
 import io.swarmdns.proto.PrimaryStatus;
-import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.testkit.peer.FreePort;
@@ -186,12 +183,7 @@ class SecondaryExpiryTest {
   void onlyATransferLetsTheExpireOptionShortenTheTimer() throws Exception {
     expireOption = OptionalInt.of(5_000);
     serial = 101;
-    assertEquals(0, refresh().getContact().getExpiryMillis(), "not stored below the feature level");
-    node.set(
-        Setting.newBuilder()
-            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))
-            .setFeatureLevel(FeatureLevel.ZONE_FACTS)
-            .build());
+    var _ = refresh();
 
     serial = 102;
     var transferred = refresh().getContact();

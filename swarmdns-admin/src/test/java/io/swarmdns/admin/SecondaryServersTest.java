@@ -11,7 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.tsig.TsigAlgorithm;
 import io.swarmdns.authority.tsig.TsigSharedKey;
@@ -61,18 +60,6 @@ class SecondaryServersTest {
     node.close();
   }
 
-  private void raiseFeatureLevel() throws Exception {
-    raiseFeatureLevel(FeatureLevel.TRANSFERS);
-  }
-
-  private void raiseFeatureLevel(int level) throws Exception {
-    node.set(
-        Setting.newBuilder()
-            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))
-            .setFeatureLevel(level)
-            .build());
-  }
-
   private void addTsigKey() throws Exception {
     node.set(
         Setting.newBuilder()
@@ -117,7 +104,6 @@ class SecondaryServersTest {
 
   @Test
   void aSecondaryGetsSignedNotifiesAndIsTracked() throws Exception {
-    raiseFeatureLevel();
     addTsigKey();
     assertCommitted(edit(node, createZone(ZONE)));
     try (var secondary = new LoopbackSecondary(0, Optional.of(KEY))) {
@@ -151,7 +137,6 @@ class SecondaryServersTest {
 
   @Test
   void aLaggingSecondaryIsShownWithTheReason() throws Exception {
-    raiseFeatureLevel();
     assertCommitted(edit(node, createZone(ZONE)));
     var zone = ZoneRequest.newBuilder().setOrigin(ZONE).build();
     try (var secondary = new LoopbackSecondary(0, Optional.empty())) {
@@ -187,7 +172,6 @@ class SecondaryServersTest {
 
   @Test
   void aLaggingNodeDelaysNotifyForSomeSeconds() throws Exception {
-    raiseFeatureLevel();
     assertCommitted(edit(node, createZone(ZONE)));
     try (var secondary = new LoopbackSecondary(0, Optional.empty())) {
       add(secondary.address(), "");
@@ -205,7 +189,6 @@ class SecondaryServersTest {
 
   @Test
   void aSecondaryIsNotifiedOnlyOfItsZones() throws Exception {
-    raiseFeatureLevel();
     try (var secondary = new LoopbackSecondary(0, Optional.empty())) {
       add(secondary.address(), "", "example.org");
       assertCommitted(edit(node, createZone("example.net.")));
@@ -225,7 +208,6 @@ class SecondaryServersTest {
 
   @Test
   void serversInNsRecordsAreNotifiedIfConfigured() throws Exception {
-    raiseFeatureLevel();
     try (var secondary = new LoopbackSecondary(node.nameServerPort, Optional.empty())) {
       var ofZone = createZone(ZONE);
       ofZone
@@ -246,7 +228,6 @@ class SecondaryServersTest {
 
   @Test
   void aSecondaryWithAHigherSerialIsShownAsAhead() throws Exception {
-    raiseFeatureLevel();
     assertCommitted(edit(node, createZone(ZONE)));
     try (var secondary = new LoopbackSecondary(0, Optional.empty())) {
       secondary.lags = true;
@@ -264,7 +245,6 @@ class SecondaryServersTest {
 
   @Test
   void notifyWaitsUntilTheNodeListens() throws Exception {
-    raiseFeatureLevel();
     assertCommitted(edit(node, createZone(ZONE)));
     var listening = new CompletableFuture<Boolean>();
     node.context.secondaries().holdUntil(listening);
@@ -280,7 +260,6 @@ class SecondaryServersTest {
 
   @Test
   void aConsumedCatalogIsAnnouncedOnlyOnRequest() throws Exception {
-    raiseFeatureLevel();
     assertCommitted(edit(node, createZone(ZONE)));
     assertCommitted(edit(node, createZone("catalog.")));
     node.set(
@@ -307,7 +286,6 @@ class SecondaryServersTest {
 
   @Test
   void addReportsTheSettingThatItReplaces() throws Exception {
-    raiseFeatureLevel();
     addTsigKey();
     var first = setting("127.0.0.1:1", "transfer", "a.example.");
     assertEquals("", node.admin().addSecondary(first).getAdvice());
@@ -321,7 +299,6 @@ class SecondaryServersTest {
 
   @Test
   void appendedZonesUseTheirOwnKey() throws Exception {
-    raiseFeatureLevel(FeatureLevel.CURRENT);
     addTsigKey();
     try (var secondary = new LoopbackSecondary(0, Optional.of(KEY))) {
       add(secondary.address(), "", ZONE);
@@ -354,7 +331,6 @@ class SecondaryServersTest {
 
   @Test
   void appendingToAllZonesKeepsAllZones() throws Exception {
-    raiseFeatureLevel(FeatureLevel.CURRENT);
     addTsigKey();
     add("127.0.0.1:1", "");
     var _ = append("127.0.0.1:1", "transfer", ZONE);
@@ -365,7 +341,6 @@ class SecondaryServersTest {
 
   @Test
   void aSecondKeyIsRejectedWhileOlderNodesRun() throws Exception {
-    raiseFeatureLevel();
     addTsigKey();
     var _ = append("127.0.0.1:1", "", "a.example.");
     var _ = append("127.0.0.1:1", "", "b.example.");
@@ -385,7 +360,6 @@ class SecondaryServersTest {
         Status.Code.FAILED_PRECONDITION,
         "upgrade any that run an older version",
         () -> add("192.0.2.53", ""));
-    raiseFeatureLevel();
     assertFails(
         Status.Code.NOT_FOUND, "TSIG key transfer. not found", () -> add("192.0.2.53", "transfer"));
     assertFails(Status.Code.INVALID_ARGUMENT, "an IP address", () -> add("ns1.example.org", ""));

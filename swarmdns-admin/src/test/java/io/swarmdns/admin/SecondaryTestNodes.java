@@ -6,7 +6,6 @@ import io.swarmdns.authority.client.SystemSockets;
 import io.swarmdns.authority.client.TransferLimits;
 import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.jobs.JobScheduler;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.xfrin.RefreshScheduler;
 import io.swarmdns.proto.PrimaryStatus;
@@ -29,11 +28,6 @@ final class SecondaryTestNodes {
   /// @param directory the node's data directory
   static TestNode start(Path directory) throws Exception {
     var node = new TestNode(directory);
-    node.set(
-        Setting.newBuilder()
-            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))
-            .setFeatureLevel(FeatureLevel.TRANSFERS)
-            .build());
     node.set(
         Setting.newBuilder()
             .setKey(Settings.key(Kind.TSIG_KEY, PrimaryServer.KEY))

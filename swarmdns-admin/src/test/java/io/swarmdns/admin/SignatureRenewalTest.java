@@ -21,10 +21,6 @@ import io.swarmdns.authority.dnssec.ParentSides;
 import io.swarmdns.authority.dnssec.ParentZones;
 import io.swarmdns.authority.dnssec.jobs.SigningScheduler;
 import io.swarmdns.authority.jobs.JobScheduler;
-import io.swarmdns.authority.settings.FeatureLevel;
-import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.proto.Setting;
-import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.proto.SigningPolicy;
 import io.swarmdns.proto.SigningPolicySetting;
@@ -91,11 +87,6 @@ class SignatureRenewalTest {
   @BeforeEach
   void start() throws Exception {
     node = new TestNode(directory);
-    node.set(
-        Setting.newBuilder()
-            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))
-            .setFeatureLevel(FeatureLevel.CURRENT)
-            .build());
     var context = node.context;
     var signer =
         new ClusterSigner(

@@ -49,6 +49,7 @@ import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.leader.PeerGroupDispatcher;
 import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.notify.NotifyService;
+import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.DeletedZoneSerials;
 import io.swarmdns.authority.state.GroupState;
@@ -593,6 +594,10 @@ public final class TestNode implements AutoCloseable {
   }
 
   public void enrol(String name, Role role, boolean alive) throws Exception {
+    if (state.settings().nodes().isEmpty()) {
+      var key = Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON);
+      set(Setting.newBuilder().setKey(key).setFeatureLevel(FeatureLevel.CURRENT).build());
+    }
     set(
         Setting.newBuilder()
             .setKey(Settings.key(Kind.NODE, name))
@@ -612,6 +617,7 @@ public final class TestNode implements AutoCloseable {
         new GossipNodeState(
             NodeMetadata.newBuilder()
                 .setName(name)
+                .setFeatureLevel(FeatureLevel.CURRENT)
                 .setRole(role)
                 .setRegion("eu")
                 .setSwarmHost("192.0.2." + name.substring(1))

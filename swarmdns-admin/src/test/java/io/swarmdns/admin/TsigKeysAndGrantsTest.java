@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.AuditRequest;
 import io.swarmdns.proto.Grant;
@@ -43,11 +42,6 @@ class TsigKeysAndGrantsTest {
   @BeforeEach
   void start(@TempDir Path directory) throws Exception {
     node = new TestNode(directory);
-    node.set(
-        Setting.newBuilder()
-            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))
-            .setFeatureLevel(FeatureLevel.UPDATES)
-            .build());
   }
 
   @AfterEach
@@ -258,16 +252,6 @@ class TsigKeysAndGrantsTest {
         Status.Code.NOT_FOUND, "TSIG key k. not found", () -> grant(transfer().addKeys("k")));
     assertTrue(
         grant(Grant.newBuilder().addVerbs(Verb.UPDATE)).getAdvice().contains("from anybody"));
-
-    node.set(
-        Setting.newBuilder()
-            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))
-            .setFeatureLevel(FeatureLevel.ISSUER_REPLACED)
-            .build());
-    assertFails(
-        Status.Code.FAILED_PRECONDITION,
-        "upgrade any that run an older version",
-        () -> grant(transfer()));
   }
 
   @Test

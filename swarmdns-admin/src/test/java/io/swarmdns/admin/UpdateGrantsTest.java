@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.UnknownFieldSet;
 import io.grpc.Status;
-import io.swarmdns.authority.settings.FeatureLevel;
-import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Grant.Verb;
 import io.swarmdns.proto.GrantInfo;
@@ -15,8 +13,6 @@ import io.swarmdns.proto.PutKeysRequest;
 import io.swarmdns.proto.PutKeysRequest.NewKey;
 import io.swarmdns.proto.RightDecision;
 import io.swarmdns.proto.RightRequest;
-import io.swarmdns.proto.Setting;
-import io.swarmdns.proto.SettingKey.Kind;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -31,20 +27,11 @@ class UpdateGrantsTest {
   @BeforeEach
   void start(@TempDir Path directory) throws Exception {
     node = new TestNode(directory);
-    setLevel(FeatureLevel.UPDATES);
     var keys =
         PutKeysRequest.newBuilder()
             .addKeys(NewKey.newBuilder().setName("acme"))
             .addKeys(NewKey.newBuilder().setName("host.example.org"));
     node.admin().putKeys(keys.build());
-  }
-
-  private void setLevel(int level) throws Exception {
-    node.set(
-        Setting.newBuilder()
-            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))
-            .setFeatureLevel(level)
-            .build());
   }
 
   @AfterEach
@@ -121,20 +108,6 @@ class UpdateGrantsTest {
     var field = UnknownFieldSet.Field.newBuilder().addVarint(1).build();
     var unknown = UnknownFieldSet.newBuilder().addField(99, field).build();
     assertFails(invalid, "upgrade the node", () -> grant(update().setUnknownFields(unknown)));
-  }
-
-  @Test
-  void updateGrantsRequireTheirFeatureLevel() throws Exception {
-    setLevel(FeatureLevel.TRANSFERS);
-    assertFails(
-        Status.Code.FAILED_PRECONDITION,
-        "upgrade any that run an older version",
-        () -> grant(update()));
-    assertFails(
-        Status.Code.FAILED_PRECONDITION,
-        "upgrade any that run an older version",
-        () -> grant(update().addTypes("A")));
-    assertEquals(1, grant(Grant.newBuilder().addVerbs(Verb.TRANSFER)).getNumber());
   }
 
   private RightDecision testAcl(String name, String type) {

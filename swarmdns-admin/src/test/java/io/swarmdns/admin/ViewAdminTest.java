@@ -12,8 +12,6 @@ import com.google.protobuf.ByteString;
 import io.grpc.Status.Code;
 import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.authority.problem.Problem;
-import io.swarmdns.authority.settings.FeatureLevel;
-import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.DeleteViewRequest;
 import io.swarmdns.proto.ExplainRequest;
@@ -24,7 +22,6 @@ import io.swarmdns.proto.PoolSpec;
 import io.swarmdns.proto.PrimarySource;
 import io.swarmdns.proto.PutPoolRequest;
 import io.swarmdns.proto.PutViewRequest;
-import io.swarmdns.proto.Role;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SteeringUsesRequest;
@@ -54,19 +51,11 @@ class ViewAdminTest {
   @BeforeEach
   void start() throws Exception {
     node = new TestNode(directory);
-    setLevel(FeatureLevel.CURRENT);
   }
 
   @AfterEach
   void stop() {
     node.close();
-  }
-
-  private void setLevel(int level) throws Exception {
-    node.set(
-        SettingsChanges.setting(Kind.FEATURE_LEVEL, Settings.SINGLETON)
-            .setFeatureLevel(level)
-            .build());
   }
 
   private static PutViewRequest.Builder view(String name, String... networks) {
@@ -162,14 +151,6 @@ class ViewAdminTest {
         Code.FAILED_PRECONDITION,
         "example..office",
         () -> delete(DeleteViewRequest.newBuilder().setForce(true)));
-  }
-
-  @Test
-  void noViewIsCreatedWhileANodeIsTooOld() throws Exception {
-    setLevel(FeatureLevel.RECOVERY);
-    node.enrol("old", Role.PRIMARY, true);
-    assertFails(Code.FAILED_PRECONDITION, "upgrade", () -> put(view("office")));
-    assertEquals(List.of(), names());
   }
 
   @Test

@@ -15,7 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.swarmdns.authority.edit.EditOutcome;
-import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.DeletedZoneKeys;
 import io.swarmdns.authority.settings.MetadataEntries;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.peer.channel.Caller;
@@ -26,7 +26,6 @@ import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.DiffRequest;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EditRequest;
-import io.swarmdns.proto.EndSigningRequest;
 import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.FollowPrimariesRequest;
 import io.swarmdns.proto.HistoryEntry;
@@ -35,6 +34,7 @@ import io.swarmdns.proto.ListDeletedZonesRequest;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.proto.SigningKey;
 import io.swarmdns.proto.SubmitRequest;
@@ -44,6 +44,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -67,17 +68,12 @@ class ZoneLifetimesTest {
     n1 = new TestNode(directory.resolve("n1"));
     n2 = new TestNode("n2", directory.resolve("n2"), n1);
     n2.hold(2);
-    setLevel(FeatureLevel.CURRENT);
   }
 
   @AfterEach
   void stop() {
     n1.close();
     n2.close();
-  }
-
-  private void setLevel(int level) throws Exception {
-    n1.set(setting(Kind.FEATURE_LEVEL, Settings.SINGLETON).setFeatureLevel(level).build());
   }
 
   private static Setting.Builder setting(Kind kind, String name) {
@@ -111,11 +107,15 @@ class ZoneLifetimesTest {
 
   /// Leaves the settings as an interrupted deletion, or a deletion by an older version, does.
   private List<ByteString> deleteAndLeaveSettings() throws Exception {
-    setLevel(FeatureLevel.RECOVERY);
     var keys = createSignAndDelete(0);
+    var retained = n1.state.settings().get(Kind.DELETED_ZONE_KEYS, ID).orElseThrow();
+    var change =
+        SettingsChange.newBuilder()
+            .addRemove(retained.getKey())
+            .addSet(DeletedZoneKeys.as(Kind.SIGNED_ZONE, retained));
+    n1.context.settings().change("test", _ -> Optional.of(change));
     assertEquals(keys, keys());
     n1.set(MetadataEntries.setting(ID, Map.of(MetadataEntries.ACCOUNT, List.of("kim"))));
-    setLevel(FeatureLevel.CURRENT);
     return keys;
   }
 
@@ -241,22 +241,6 @@ class ZoneLifetimesTest {
         outcome instanceof EditOutcome.Rejected(var refused)
             && refused.getKind() == Refused.Kind.MOVING,
         outcome.toString());
-  }
-
-  @Test
-  void duringAnUpgradeTheOldKeysMustBeDiscardedFirst() throws Exception {
-    setLevel(FeatureLevel.RECOVERY);
-    var old = createSignAndDelete(0);
-    assertCommitted(edit(n1, undelete(0)));
-    assertEquals(old, keys());
-    assertCommitted(edit(n1, remove(NAME)));
-    assertRefused(Refused.Kind.INVALID, edit(n1, createZone(NAME)));
-    var _ =
-        n1.admin()
-            .endSigning(EndSigningRequest.newBuilder().setOrigin(NAME).setAtOnce(true).build());
-    var _ = create(0);
-    assertNoSettings();
-    assertEquals(List.of(), n1.state.settings().all(Kind.DELETED_ZONE_KEYS));
   }
 
   private long deletedMillis() {

@@ -16,9 +16,7 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.zone.MetadataHandler;
 import io.swarmdns.authority.catalog.CatalogScheduler;
 import io.swarmdns.authority.edit.ZoneScope;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.MetadataEntries;
-import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.tsig.TsigAlgorithm;
 import io.swarmdns.authority.tsig.TsigSharedKey;
 import io.swarmdns.proto.AdminPolicy.Level;
@@ -27,8 +25,6 @@ import io.swarmdns.proto.MetadataChange;
 import io.swarmdns.proto.OfferCatalogRequest;
 import io.swarmdns.proto.SecondarySetting;
 import io.swarmdns.proto.SecondaryStatus;
-import io.swarmdns.proto.Setting;
-import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.zone.name.DomainName;
 import java.nio.file.Path;
@@ -58,21 +54,12 @@ class ZoneMetadataTest {
   @BeforeEach
   void start() throws Exception {
     node = SecondaryTestNodes.start(directory);
-    setFeatureLevel(FeatureLevel.ACCESS_OPTIONS);
     assertCommitted(edit(node, createZone("a."), createZone("b.")));
   }
 
   @AfterEach
   void stop() {
     node.close();
-  }
-
-  private void setFeatureLevel(int level) throws Exception {
-    node.set(
-        Setting.newBuilder()
-            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))
-            .setFeatureLevel(level)
-            .build());
   }
 
   private static MetadataChange change(String zone, String kind, String... values) {
@@ -187,15 +174,5 @@ class ZoneMetadataTest {
     set("a.", "ALLOW-DNSUPDATE-FROM", "::/0");
     assertDeniedToEditor(change("a.", "TSIG-ALLOW-DNSUPDATE"));
     assertDeniedToEditor(MetadataChange.newBuilder().setOrigin("a.").setWhole(true).build());
-  }
-
-  @Test
-  void metadataThatOlderNodesDoNotUnderstandIsRejectedDuringAnUpgrade() throws Exception {
-    setFeatureLevel(FeatureLevel.RECOVERY);
-    set("a.", "ALLOW-AXFR-FROM", "::1");
-    assertThrows(StatusRuntimeException.class, () -> set("a.", "ALLOW-AXFR-FROM", "auto-ns"));
-    assertThrows(StatusRuntimeException.class, () -> set("a.", "ALLOW-DNSUPDATE-FROM", "::1"));
-    assertThrows(StatusRuntimeException.class, () -> set("a.", "ALSO-NOTIFY", "127.0.0.1:9"));
-    assertThrows(StatusRuntimeException.class, () -> set("a.", "catalog", CATALOG));
   }
 }

@@ -79,7 +79,6 @@ class ZoneMovesTest {
     n1 = new TestNode(directory.resolve("n1"));
     n2 = new TestNode("n2", directory.resolve("n2"), n1);
     groups = List.of(n1.rootGroup, n1.hold(1), n2.hold(2));
-    setLevel(FeatureLevel.CURRENT);
   }
 
   private void setLevel(int level) throws Exception {
@@ -307,7 +306,7 @@ class ZoneMovesTest {
 
   @Test
   void duringAnUpgradeTheRequestPerformsTheMove() throws Exception {
-    setLevel(FeatureLevel.DRIVEN_MOVES - 1);
+    setLevel(FeatureLevel.FLOOR);
     assertCommitted(edit(n1, createZone("example.", 1)));
     var details = new CopyOnWriteArrayList<Boolean>();
     n1.sleeper = _ -> details.add(placed(n1, "example.").hasDetails());

@@ -18,7 +18,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.swarmdns.authority.edit.EditOutcome;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.authority.submit.TransferSubmitter;
@@ -34,14 +33,12 @@ import io.swarmdns.proto.MoveZoneRequest;
 import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.Operations;
 import io.swarmdns.proto.Refused;
-import io.swarmdns.proto.Role;
 import io.swarmdns.proto.SecondarySetting;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.View;
 import io.swarmdns.proto.ZoneEdit;
-import io.swarmdns.proto.ZonePrivacyRequest;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.proto.ZoneText;
 import io.swarmdns.testkit.time.Poll;
@@ -414,31 +411,6 @@ class ZonePrivacyTest {
     var refused = edit(node, remove("shared..office")).getRefused().toString();
 
     assertTrue(refused.contains("view set guests --remove-reference shared..office"), refused);
-  }
-
-  @Test
-  void nothingBecomesPrivateDuringAnUpgrade() throws Exception {
-    var zone = "early.";
-    cluster.setLevel(FeatureLevel.RECOVERY);
-    node.enrol("n9", Role.PRIMARY, true); // Its gossip reports the first feature level.
-    try {
-      var remedy = "upgrade";
-      assertTrue(
-          edit(node, createZone(zone).setPrivate(true)).getRefused().toString().contains(remedy));
-      assertTrue(edit(node, createZone("early..office")).getRefused().toString().contains(remedy));
-      assertTrue(
-          node.importText(node.header(zone).setPrivate(true), ZONE).toString().contains(remedy));
-      var check = ZonePrivacyRequest.newBuilder().setCheckOnly(true).build();
-      assertFails(
-          Status.Code.FAILED_PRECONDITION, remedy, () -> node.admin().setZonePrivacy(check));
-      assertFails(
-          Status.Code.FAILED_PRECONDITION,
-          remedy,
-          () -> node.admin().followPrimaries(secondaryZone(zone).setPrivate(true).build()));
-      assertFalse(cluster.hasSetting(zone));
-    } finally {
-      cluster.setLevel(FeatureLevel.CURRENT);
-    }
   }
 
   @Test

@@ -12,11 +12,7 @@ import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
-import io.swarmdns.authority.settings.FeatureLevel;
-import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.AdminGrpc;
-import io.swarmdns.proto.Setting;
-import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SignZoneRequest;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -39,11 +35,6 @@ class ZoneRoutingTest {
     try (var other = new TestNode(directory.resolve("n1"));
         var holder = new TestNode("n2", directory.resolve("n2"), other)) {
       holder.hold(2);
-      holder.set(
-          Setting.newBuilder()
-              .setKey(Settings.key(SettingKey.Kind.FEATURE_LEVEL, Settings.SINGLETON))
-              .setFeatureLevel(FeatureLevel.CURRENT)
-              .build());
       var atHolder = new TreeMap<String, String>();
       var differences = new ArrayList<String>();
       int zones = 0;

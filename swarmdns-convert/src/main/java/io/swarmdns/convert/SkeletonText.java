@@ -9,8 +9,7 @@ import java.util.ArrayList;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Generates the zone file of a new zone. The node does this for every client; swarmctl also does
-/// it for nodes of version 0.2.0.
+/// Generates the zone file of a new zone. The node does this for every client.
 public final class SkeletonText {
   private static final int TTL_SECONDS = 3600;
 

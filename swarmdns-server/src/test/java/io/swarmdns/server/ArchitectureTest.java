@@ -17,6 +17,7 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.backup.vault.Retention;
 import io.swarmdns.backup.vault.RetentionPolicy;
 import io.swarmdns.cluster.clock.ClockMonitor;
@@ -445,6 +446,53 @@ class ArchitectureTest {
         .dependOnClassesThat()
         .resideInAPackage("io.netty..")
         .check(CLASSES);
+  }
+
+  /// Other code can only test for a `Feature`, so it cannot depend on a level below the floor.
+  @Test
+  void onlyTheUpgradeMechanismAndTheReplayReadFeatureLevels() {
+    var readers =
+        Set.of(
+            // They replay old entries, and reject those of later versions.
+            "EntryRules",
+            "GroupState",
+            "SnapshotReader",
+            // They raise the level, and enforce the floor.
+            "Settings",
+            "SettingsReconciler",
+            "Editor",
+            "GroupReplica",
+            "Peers",
+            // They display the level.
+            "SettingKinds",
+            "StatusReport",
+            "StatusVerdict",
+            "MemberWarnings",
+            "ClusterStatusView");
+    DescribedPredicate<JavaAccess<?>> readsLevel =
+        DescribedPredicate.describe(
+            "reads a feature level",
+            access ->
+                access.getName().matches("featureLevel|getFeatureLevel")
+                        && !access.getTargetOwner().equals(access.getOriginOwner())
+                    || access.getName().equals("getFormat")
+                        && access
+                            .getTargetOwner()
+                            .getName()
+                            .matches(".*(LogEntry|SnapshotHeader).*"));
+    noClasses()
+        .that(
+            DescribedPredicate.describe(
+                "have another job", it -> !readers.contains(it.getSimpleName())))
+        .should()
+        .accessTargetWhere(readsLevel)
+        .check(WITH_COMMAND_LINE);
+  }
+
+  @Test
+  void theOnlyNamedLevelsAreTheFloorAndTheCurrentOne() {
+    var fields = CLASSES.get(FeatureLevel.class).getFields().stream().map(it -> it.getName());
+    assertEquals(List.of("CURRENT", "FLOOR"), fields.sorted().toList());
   }
 
   @Test

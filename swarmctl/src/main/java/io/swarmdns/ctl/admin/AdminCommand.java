@@ -3,7 +3,6 @@ package io.swarmdns.ctl.admin;
 import com.google.protobuf.ByteString;
 import io.swarmdns.ctl.command.CommandGroup;
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.command.IncludePrivateOption;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.connect.AdminIdentityFile;
@@ -108,12 +107,11 @@ public final class AdminCommand extends CommandGroup {
   void sockets(
       @Parameters(
               arity = "0..1",
-              paramLabel = "guarded|open",
-              description = {
-                "guarded: requests made on a witness or backup node can change only that"
-                    + " node. open: anyone who can open the admin socket of any node has owner"
-                    + " access. Without this argument, the current mode is shown."
-              })
+              paramLabel = "guarded",
+              description =
+                  "Lets requests made on a witness or backup node change only that node. Only a"
+                      + " cluster from an earlier version can be in the other mode, open. Without"
+                      + " this argument, the current mode is shown.")
           @Nullable SocketAccess next)
       throws InterruptedException {
 
@@ -227,7 +225,7 @@ public final class AdminCommand extends CommandGroup {
               .setName(name)
               .setLevel(accessLevel.level)
               .addAllZones(view.zones(zones))
-              .setIncludePrivate(IncludePrivateOption.checked(session, includePrivate))
+              .setIncludePrivate(includePrivate)
               .setSigningRequest(ByteString.copyFrom(Pkcs10Request.of(keys)))
               .build();
       CreateAdminReply reply = session.cluster().callOnce(admin -> admin.createAdmin(request));
@@ -329,10 +327,8 @@ public final class AdminCommand extends CommandGroup {
       TimedChangeList list;
       try {
         list = new TimedChangeReader(session).list("");
-      } catch (CommandFailure e) {
-        if (e.reason() != CommandFailure.Reason.ABSENT) { // An older node has no timed changes.
-          noteUnchecked(session);
-        }
+      } catch (CommandFailure _) {
+        noteUnchecked(session);
         return;
       }
       // An administrator whose name was used before appears as NAME#2.

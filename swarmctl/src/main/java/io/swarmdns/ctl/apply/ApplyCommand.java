@@ -146,7 +146,6 @@ public final class ApplyCommand extends PreviewCommand {
       throw CommandFailure.usage(
           "--private does not apply to settings files; declare 'private: true' for each zone");
     }
-    privacy.requireSupport(session);
     return previewAndFinish(session, selection);
   }
 

@@ -1,7 +1,5 @@
 package io.swarmdns.ctl.apply;
 
-import io.grpc.Status;
-import io.grpc.StatusException;
 import io.swarmdns.convert.Conversion;
 import io.swarmdns.ctl.bulk.BatchRunner;
 import io.swarmdns.ctl.command.CommandSession;
@@ -241,24 +239,11 @@ abstract class PreviewCommand extends SwarmCommand {
   }
 
   private static Set<String> producedCatalogs(CommandSession session) throws InterruptedException {
-    return session
-        .cluster()
-        .call(admin -> {
-          try {
-            return admin
-                .listCatalogs(ListCatalogsRequest.getDefaultInstance())
-                .getCatalogsList()
-                .stream()
-                .filter(CatalogInfo::hasOffered)
-                .map(CatalogInfo::getOrigin)
-                .collect(Collectors.toSet());
-          } catch (StatusException e) {
-            if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-              return Set.of();
-            }
-            throw e;
-          }
-        });
+    var request = ListCatalogsRequest.getDefaultInstance();
+    return session.cluster().call(admin -> admin.listCatalogs(request)).getCatalogsList().stream()
+        .filter(CatalogInfo::hasOffered)
+        .map(CatalogInfo::getOrigin)
+        .collect(Collectors.toSet());
   }
 
   private void reportOtherZones(CommandSession session, Selection selection) {

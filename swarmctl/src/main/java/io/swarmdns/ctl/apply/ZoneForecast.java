@@ -29,17 +29,8 @@ record ZoneForecast(List<ZoneFilePlan> plans) {
 
   /// Describes the imports that a guard will refuse, if any.
   Optional<String> refusals() {
-    return zones(file -> file.plan().exitCode() == ExitCode.REFUSED && isCertain(file))
+    return zones(file -> file.plan().exitCode() == ExitCode.REFUSED)
         .map(zones -> "a guard would refuse the changes of " + zones);
-  }
-
-  /// An older node sends no digest, and judges by the protection that the settings may be about to
-  /// remove.
-  private static boolean isCertain(ZoneFilePlan file) {
-    var summary = file.plan().summary();
-    return !file.header().hasPlannedGuards()
-        || summary.getZoneIsNew()
-        || !summary.getDigest().isEmpty();
   }
 
   /// Describes the zones that will still differ from their files, if any.

@@ -6,7 +6,6 @@ import io.swarmdns.backup.vault.FileStatus;
 import io.swarmdns.ctl.command.CommandGroup;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.DurationConverter;
-import io.swarmdns.ctl.command.NodeVersions;
 import io.swarmdns.ctl.command.RootCommand;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.connect.Backoff;
@@ -223,9 +222,6 @@ public final class BackupCommand extends CommandGroup {
 
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException {
-      if (strict) {
-        NodeVersions.requireSupport(session, "--strict", NodeVersions.LEVEL_OF_0_3);
-      }
       var reply = backUp(session, timeout());
       ListBackups.show(session, reply);
       return strict && !ListBackups.refusals(reply).isEmpty() ? ExitCode.FAILED : ExitCode.DONE;

@@ -93,8 +93,6 @@ final class BackupDrillCommand extends SwarmCommand {
     return request.build();
   }
 
-  /// A node of version 0.3.0 or earlier ignores the cause. It runs the drill without keys, and
-  /// therefore records a failure too.
   private static void recordFailure(CommandSession session, String cause)
       throws InterruptedException {
     try {

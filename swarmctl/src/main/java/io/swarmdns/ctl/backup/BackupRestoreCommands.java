@@ -177,8 +177,7 @@ final class BackupRestoreCommands {
         var origin = view.zone(zone);
         var downloader = new BackupZoneDownloader(session, key, origin, until, branches);
         var steering = downloader.download(restoredName(), text);
-        var header =
-            edit.header(restoredName(), "the backup").setZoneStream(downloader.hasZoneStreams());
+        var header = edit.header(restoredName(), "the backup").setZoneStream(true);
         return restore(session, header, ZoneFileUpload.of(text, "the backup"), steering);
       } finally {
         Files.deleteIfExists(text);

@@ -2,7 +2,6 @@ package io.swarmdns.ctl.backup;
 
 import io.swarmdns.backup.archive.EpochKeys;
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.steer.SteeringFiles;
 import io.swarmdns.proto.ApplySteeringRequest;
 import io.swarmdns.proto.SavedZoneRequest;
@@ -25,7 +24,6 @@ public final class BackupZoneDownloader {
 
   private final CommandSession session;
   private final SavedZoneRequest request;
-  private final boolean hasZoneStreams;
 
   /// The zones of one placement group have the same warnings about its backups.
   private final Set<String> shownWarnings = new HashSet<>();
@@ -47,17 +45,6 @@ public final class BackupZoneDownloader {
     }
     var asked = opened.addAllBranches(branches.ids()).build();
     var epochs = session.cluster().call(admin -> admin.getSavedZoneEpochs(asked));
-    hasZoneStreams = epochs.getZoneStreams();
-    if (!hasZoneStreams && !branches.ids().isEmpty()) {
-      throw CommandFailure.failed(
-          "--branch requires that all nodes are upgraded; swarmdnsd restore supports it now");
-    }
-    if (!hasZoneStreams) {
-      session.warn(
-          "not every node has been upgraded, so zones are restored as zone files, without"
-              + " comments, disabled records, UPDATE marks and automatic PTR records, and a lost"
-              + " overlay becomes a separate zone; to restore everything, upgrade all nodes first");
-    }
     for (var epoch : epochs.getEpochsList()) {
       opened.addKeys(BackupRestoreCommands.Restore.openEpochKey(keys, epoch));
     }
@@ -71,12 +58,6 @@ public final class BackupZoneDownloader {
       CommandSession session, BackupKeyOption key, String zone, BranchOption branches)
       throws InterruptedException, IOException {
     return new BackupZoneDownloader(session, key, zone, null, branches);
-  }
-
-  /// Whether the files are zone streams. A cluster with nodes of an earlier release sends zone
-  /// files.
-  public boolean hasZoneStreams() {
-    return hasZoneStreams;
   }
 
   /// Downloads a zone, and previews the creation of the deleted pools and policies that it names.
@@ -96,7 +77,7 @@ public final class BackupZoneDownloader {
       throws InterruptedException, IOException {
     ApplySteeringRequest deleted;
     try (var out = Files.newOutputStream(file)) {
-      deleted = hasZoneStreams ? fetchStream(wanted, out) : fetchText(wanted, out);
+      deleted = fetchStream(wanted, out);
     }
     if (deleted.getSerializedSize() == 0) {
       return SteeringFiles.NONE;
@@ -114,21 +95,6 @@ public final class BackupZoneDownloader {
         piece.getStream().writeTo(out);
         deleted.mergeFrom(piece.getDeletedSteering());
         piece.getWarningsList().stream().filter(shownWarnings::add).forEach(session::warn);
-      }
-    }
-    return deleted.build();
-  }
-
-  private ApplySteeringRequest fetchText(SavedZoneRequest wanted, OutputStream out)
-      throws InterruptedException, IOException {
-    var deleted = ApplySteeringRequest.newBuilder();
-    try (var pieces =
-        session.cluster().stream(admin -> admin.exportSavedZone(wanted), IDLE_TIMEOUT)) {
-      for (var piece = pieces.next(); piece != null; piece = pieces.next()) {
-        piece.getTextBytes().writeTo(out);
-        piece.getWarningsList().stream().filter(shownWarnings::add).forEach(session::warn);
-        deleted.addAllPools(piece.getDeletedSteering().getPoolsList());
-        deleted.addAllPolicies(piece.getDeletedSteering().getPoliciesList());
       }
     }
     return deleted.build();

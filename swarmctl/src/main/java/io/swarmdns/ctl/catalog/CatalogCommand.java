@@ -3,7 +3,6 @@ package io.swarmdns.ctl.catalog;
 import io.swarmdns.ctl.command.CommandGroup;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.IncludePrivateOption;
-import io.swarmdns.ctl.command.NodeVersions;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.PrivateOption;
@@ -163,7 +162,6 @@ public final class CatalogCommand extends CommandGroup {
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException {
       var source = primaries.request(session, zone.id()).setPrivate(privacy.isGiven());
-      privacy.requireSupport(session);
       var request = FollowCatalogRequest.newBuilder().setSource(source).build();
       session.cluster().call(admin -> admin.followCatalog(request));
       var catalog = zone.request();
@@ -212,7 +210,7 @@ public final class CatalogCommand extends CommandGroup {
           OfferCatalogRequest.newBuilder()
               .setOrigin(zone.id())
               .addAllZones(zones.stream().map(zone.view()::zone).toList())
-              .setIncludePrivate(includePrivate.checked(session))
+              .setIncludePrivate(includePrivate.isGiven())
               .build();
       session.cluster().call(admin -> admin.offerCatalog(request));
       session.done(
@@ -315,9 +313,6 @@ public final class CatalogCommand extends CommandGroup {
         if (given.getUpdateKeysCount() > 0) {
           throw CommandFailure.usage(
               "--forward-updates does not apply to a template; use it with swarmctl catalog follow");
-        }
-        if (!policy.isEmpty()) {
-          NodeVersions.requireSupport(session, "--policy", NodeVersions.LEVEL_OF_0_4);
         }
         var template =
             CatalogTemplate.newBuilder()

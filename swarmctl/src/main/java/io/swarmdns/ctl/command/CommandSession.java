@@ -53,7 +53,7 @@ public record CommandSession(
     return format == OutputFormat.JSON;
   }
 
-  /// Whether the output is text on a terminal. Pipes and JSON keep the released values.
+  /// Whether the output is text on a terminal. Pipes and JSON get values for programs.
   public boolean isForPerson() {
     return !isJson() && terminal().isTerminal();
   }

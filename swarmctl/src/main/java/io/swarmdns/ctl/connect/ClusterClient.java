@@ -87,8 +87,7 @@ public final class ClusterClient implements AutoCloseable {
           return reply;
         } catch (StatusException e) {
           AdminCallFailure failure = node.classifyFailure(e);
-          var code = e.getStatus().getCode();
-          if (code == Status.Code.NOT_FOUND || code == Status.Code.UNIMPLEMENTED) {
+          if (e.getStatus().getCode() == Status.Code.NOT_FOUND) {
             throw failure.toFailure().withReason(CommandFailure.Reason.ABSENT);
           }
           throwIfFinal(failure, idempotent);

@@ -29,7 +29,7 @@ public final class DiagnosticList {
   private static final int COUNT_MAX = 10_000;
   private final Set<TextProblem> all = new LinkedHashSet<>();
 
-  /// Ignores the warnings of older nodes, which have no codes.
+  /// Ignores a warning without a code.
   public synchronized void add(TextProblem warning) {
     if (!warning.getCode().isEmpty() && all.size() < COUNT_MAX) {
       all.add(warning);

@@ -43,23 +43,14 @@ record BindKeyExport(String zone, List<ZoneKeyPair> keys, Instant now) {
       var name = BindKeyFiles.baseName(origin, key);
       int count = counts.merge(name, 1, Integer::sum);
       var base = directory.resolve(count == 1 ? name : name + "-" + count);
-      if (hasRole(key)) {
-        files.add(BindKeyFiles.write(origin, key, base, importCommands(key), timing(key)));
-        Files.writeString(Path.of(base + ".state"), state(key));
-      } else {
-        files.add(BindKeyFiles.write(origin, key, directory));
-      }
+      files.add(BindKeyFiles.write(origin, key, base, importCommands(key), timing(key)));
+      Files.writeString(Path.of(base + ".state"), state(key));
     }
     return files;
   }
 
   /// Describes the properties of the keys that another server may not reproduce.
   List<String> warnings() {
-    if (!keys.stream().allMatch(BindKeyExport::hasRole)) {
-      return List.of(
-          "the node runs an older version and did not report the roles of the keys, so no .state"
-              + " files were written; upgrade the node, or set the roles on the new server");
-    }
     var warnings = new ArrayList<String>();
     if (keys.stream().anyMatch(key -> isRetired(key) || isReplacing(key))) {
       warnings.add(
@@ -109,10 +100,6 @@ record BindKeyExport(String zone, List<ZoneKeyPair> keys, Instant now) {
     return NEW.contains(key.getZskState())
         || !STABLE.contains(key.getKskState())
             && keys.stream().filter(BindKeyExport::isKsk).count() > 1;
-  }
-
-  private static boolean hasRole(ZoneKeyPair key) {
-    return isKsk(key) || isZsk(key);
   }
 
   private static boolean isKsk(ZoneKeyPair key) {

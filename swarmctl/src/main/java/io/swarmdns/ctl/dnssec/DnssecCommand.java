@@ -211,7 +211,6 @@ public final class DnssecCommand extends CommandGroup {
         "  swarmctl dnssec automatic example.org"
       })
   void automatic(@Mixin ZoneArgument zone) throws InterruptedException {
-    // An older node ignores the field 'automatic', and would sign an unsigned zone.
     var current = zone.request();
     var signing = session.cluster().call(admin -> admin.getSigning(current));
     var request = SignZoneRequest.newBuilder().setOrigin(zone.id()).setAutomatic(true).build();

@@ -171,10 +171,6 @@ public final class DnssecForeignCommand extends CommandGroup {
             .addAllServers(addresses == null ? List.of() : addresses)
             .build();
     var signing = session.cluster().call(admin -> admin.changeForeignKeys(change));
-    if (change.getServersCount() > 0 && signing.getForeignServersCount() == 0) {
-      throw CommandFailure.refused(
-          "the node is too old to store the servers; upgrade all nodes first");
-    }
     DnssecStatusView.show(session, signing);
   }
 

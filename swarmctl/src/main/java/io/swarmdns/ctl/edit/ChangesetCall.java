@@ -92,9 +92,6 @@ public record ChangesetCall(Changeset changeset, Wait level, RequestId requestId
               .map(PlanPiece::getSummary);
       summary.ifPresent(it -> new EffectOutput(it.getEffects()).print(session));
       return summary;
-    } catch (CommandFailure e) {
-      e.rethrowUnlessUnimplemented(); // An older node cannot preview edits.
-      return Optional.empty();
     }
   }
 }

@@ -2,10 +2,8 @@ package io.swarmdns.ctl.edit;
 
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.output.Columns;
-import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.TextPiece;
-import io.swarmdns.zone.input.NameInput;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,23 +31,12 @@ public record ExportedRecord(String name, long ttlSeconds, String type, String d
   }
 
   /// Passes each exported record to the consumer as the record arrives.
-  ///
-  /// @param request the export request; its owner and type filters are also applied here, because
-  ///   older nodes ignore them
   public static void forEach(
       CommandSession session, ExportRequest request, Consumer<ExportedRecord> consumer)
       throws InterruptedException {
-    String owner = NameInput.absolute(request.getOwner(), ZoneOrigins.origin(request.getOrigin()));
     try (var pieces = session.cluster().stream(admin -> admin.exportZone(request))) {
       for (TextPiece piece = pieces.next(); piece != null; piece = pieces.next()) {
-        piece
-            .getText()
-            .lines()
-            .flatMap(line -> of(line).stream())
-            .filter(record -> owner.isEmpty() || record.name.equalsIgnoreCase(owner))
-            .filter(record ->
-                request.getType().isEmpty() || record.type.equalsIgnoreCase(request.getType()))
-            .forEach(consumer);
+        piece.getText().lines().flatMap(line -> of(line).stream()).forEach(consumer);
       }
     }
   }

@@ -3,7 +3,6 @@ package io.swarmdns.ctl.edit;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.command.NodeVersions;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingV2Stub;
 import io.swarmdns.proto.EditProgress;
@@ -16,11 +15,8 @@ public record GeneratedImportCall(ImportHeader header, RequestId requestId) impl
   /// The node sends no progress during a preview, and the size of the zone is unknown here.
   private static final Duration PLAN_TIME = Duration.ofMinutes(2);
 
-  /// @param operation names the operation in the error about an older node
-  public static ExitCode run(
-      CommandSession session, EditOptions options, ImportHeader header, String operation)
+  public static ExitCode run(CommandSession session, EditOptions options, ImportHeader header)
       throws InterruptedException {
-    NodeVersions.requireSupport(session, operation, NodeVersions.LEVEL_OF_0_3);
     return new EditRunner(session, options, "")
         .run(new GeneratedImportCall(header, EditCall.idOf(header.getRequestId())));
   }

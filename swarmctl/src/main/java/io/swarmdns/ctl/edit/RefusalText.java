@@ -11,15 +11,6 @@ import java.util.regex.Pattern;
 /// Formats the rejection of an edit: one line, or one line per problem and a closing line. A
 /// problem line begins with the file name and line number, if they are known.
 final class RefusalText {
-  /// The messages of released versions, which do not know the record types of traffic steering.
-  private static final Pattern UNKNOWN_STEERING_TYPE =
-      Pattern.compile(
-          "'(POOL|STEER|ALIAS|LUA)' is no type .*|unknown record type '(POOL|STEER|ALIAS|LUA)'",
-          Pattern.CASE_INSENSITIVE);
-
-  /// The message of released versions for an undo or a rollback without a serial.
-  private static final String UNKNOWN_EDIT = "the request specifies no change for the zone";
-
   /// Finds a remedy that the node has included in its message.
   private static final Pattern REMEDY_IN_MESSAGE = Pattern.compile("swarmctl |\\bretry\\b|; ");
 
@@ -79,12 +70,6 @@ final class RefusalText {
   }
 
   private static String advice(TextProblem problem) {
-    if (UNKNOWN_STEERING_TYPE.matcher(problem.getMessage()).matches()) {
-      return " (a node runs an older version without this record type: upgrade all nodes first)";
-    }
-    if (problem.getMessage().equals(UNKNOWN_EDIT)) {
-      return " (a node runs an older version that cannot select the last change: give a serial from swarmctl zone history)";
-    }
     return problem.getAdvice().isEmpty() ? "" : " (" + Printable.of(problem.getAdvice()) + ")";
   }
 

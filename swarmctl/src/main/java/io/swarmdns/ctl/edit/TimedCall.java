@@ -8,8 +8,7 @@ import io.swarmdns.proto.TimedEditRequest;
 import io.swarmdns.proto.Timing;
 import java.time.Duration;
 
-/// A scheduled or temporary edit. It has its own calls, which an older node rejects, because that
-/// node would ignore a new field.
+/// A scheduled or temporary edit.
 record TimedCall(ChangesetCall edit, Timing timing) implements WrappingCall {
   @Override
   public BlockingClientCall<?, EditProgress> send(

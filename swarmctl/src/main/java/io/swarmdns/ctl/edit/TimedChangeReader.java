@@ -1,7 +1,6 @@
 package io.swarmdns.ctl.edit;
 
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.ListTimedChangesRequest;
 import io.swarmdns.proto.RRsetKey;
 import io.swarmdns.proto.TimedChangeInfo;
@@ -27,13 +26,8 @@ public record TimedChangeReader(CommandSession session) {
   /// Returns the changes that affect one of the selected RRsets.
   public List<TimedChangeInfo> affecting(String zone, Predicate<RRsetKey> isSelected)
       throws InterruptedException {
-    try {
-      return list(zone).getChangesList().stream()
-          .filter(change -> change.getRrsetsList().stream().anyMatch(isSelected))
-          .toList();
-    } catch (CommandFailure e) {
-      e.rethrowUnlessUnimplemented(); // An older node has no timed changes.
-      return List.of();
-    }
+    return list(zone).getChangesList().stream()
+        .filter(change -> change.getRrsetsList().stream().anyMatch(isSelected))
+        .toList();
   }
 }

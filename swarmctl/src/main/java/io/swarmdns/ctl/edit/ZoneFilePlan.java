@@ -41,15 +41,10 @@ public record ZoneFilePlan(ImportHeader header, ZoneFileUpload text, ZoneChangeP
     }
   }
 
-  /// Whether the import creates a private zone. Older nodes report neither `$PRIVATE` nor the
-  /// effects of a new zone, so the file is searched for the directive if the effects are absent.
+  /// Whether the import creates a private zone.
   public boolean createsPrivateZone() {
     var summary = plan.summary();
-    if (!summary.getZoneIsNew()) {
-      return false;
-    }
-    return header.getPrivate()
-        || (summary.hasEffects() ? summary.getPrivate() : text.hasPrivateDirective());
+    return summary.getZoneIsNew() && (header.getPrivate() || summary.getPrivate());
   }
 
   public ZoneImportCall toImport() {
@@ -82,8 +77,7 @@ public record ZoneFilePlan(ImportHeader header, ZoneFileUpload text, ZoneChangeP
             text);
   }
 
-  /// Identifies the planned changes. For a new zone, and with an older node, they follow from the
-  /// file and the serial.
+  /// Identifies the planned changes. For a new zone, they follow from the file and the serial.
   public ByteString digest() {
     var summary = plan.summary();
     return summary.getDigest().isEmpty()

@@ -15,14 +15,12 @@ import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.security.DigestInputStream;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// A zone file that is uploaded in chunks. The file can be uploaded twice, first for the preview
@@ -34,10 +32,6 @@ public record ZoneFileUpload(
     Path file, String name, long bytes, FileTime changed, @Nullable SourceLines lines) {
   private static final int CHUNK_BYTES = 64 * 1024;
   private static final int DIGEST_BYTES = 16;
-
-  /// Only a byte order mark or white space can precede the directive.
-  private static final Pattern PRIVATE_DIRECTIVE =
-      Pattern.compile("^[^!-~]*\\$PRIVATE\\b", Pattern.CASE_INSENSITIVE);
 
   public static ZoneFileUpload of(Path file, String name) {
     return of(file, name, null);
@@ -114,20 +108,6 @@ public record ZoneFileUpload(
       return Optional.of(text);
     } catch (IOException | CommandFailure e) {
       return Optional.empty();
-    }
-  }
-
-  boolean hasPrivateDirective() {
-    // Latin-1 decodes any byte without error, and the directive is ASCII.
-    try (var text = Files.newBufferedReader(file, StandardCharsets.ISO_8859_1)) {
-      for (var line = text.readLine(); line != null; line = text.readLine()) {
-        if (PRIVATE_DIRECTIVE.matcher(line).find()) {
-          return true;
-        }
-      }
-      return false;
-    } catch (IOException e) {
-      throw unreadable(file, e);
     }
   }
 

@@ -37,7 +37,7 @@ public record ZoneReader(CommandSession session, String zone) {
   }
 
   /// Returns the selected RRsets that have comments or disabled records, or belong to a managed
-  /// delegation. A missing zone has none, and neither has a node that is too old for this call.
+  /// delegation. A missing zone has none.
   public List<NotedRRset> annotated(ReadZoneRequest.Builder request) throws InterruptedException {
     try {
       return rrsets(request, rrset -> isAnnotated(rrset) || !rrset.getManagedFor().isEmpty());

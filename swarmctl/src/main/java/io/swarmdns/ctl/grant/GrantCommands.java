@@ -143,7 +143,7 @@ public final class GrantCommands {
               .addAllZones(origins)
               .addAllKeys(keys.stream().map(ZoneOrigins::absolute).toList())
               .addAllNetworks(networks)
-              .setIncludePrivate(includePrivate.checked(session))
+              .setIncludePrivate(includePrivate.isGiven())
               .setException(except);
       records.add(request, origins);
       var made = session.cluster().call(admin -> admin.addGrant(request.build()));

@@ -128,7 +128,6 @@ public final class GroupCommand extends CommandGroup {
 
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException {
-      // Version 0.2.0 ignores keep_copies, and needs the number.
       int copies = wantedCopies != null ? wantedCopies : listGroups(session).getCopies();
       var request =
           SpreadZonesRequest.newBuilder()

@@ -4,7 +4,6 @@ import io.swarmdns.ctl.backup.BackupKeyOption;
 import io.swarmdns.ctl.backup.BackupZoneDownloader;
 import io.swarmdns.ctl.backup.BranchOption;
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.command.NodeVersions;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.YesOption;
 import io.swarmdns.ctl.connect.Backoff;
@@ -100,7 +99,6 @@ final class GroupRecoverCommand extends SwarmCommand {
       if (node.isEmpty() || cutBefore < 1) {
         throw CommandFailure.usage("--cut-before requires a positive index, and --from NODE");
       }
-      NodeVersions.requireSupport(session, "--cut-before", NodeVersions.LEVEL_OF_0_3);
     }
     if (resume != null) {
       if (fromBackup || !node.isEmpty() || key != null || withoutMissing) {
@@ -172,7 +170,7 @@ final class GroupRecoverCommand extends SwarmCommand {
         BackupZoneDownloader.newest(
             session, BackupKeyOption.of(key, signers), zones.getFirst(), branches);
     for (int i = 0; i < zones.size(); i++) {
-      var file = backups.hasZoneStreams() ? lost.stream(i) : lost.text(i);
+      var file = lost.stream(i);
       try {
         steering.add(backups.downloadLost(zones.get(i), file));
       } catch (CommandFailure e) {

@@ -34,7 +34,8 @@ record LostZones(CommandSession session, int group, Path directory) {
     return directory.resolve(position + ".stream");
   }
 
-  Path text(int position) {
+  /// Earlier releases saved zone files.
+  private Path text(int position) {
     return directory.resolve(position + ".zone");
   }
 

@@ -7,7 +7,7 @@ import java.util.List;
 public final class CommandFailure extends RuntimeException {
   /// Distinguishes the failed calls from which a command can recover.
   public enum Reason {
-    /// The object does not exist, or the node is too old to implement the call.
+    /// The object does not exist.
     ABSENT,
     /// No node responded, but a retry may succeed.
     TRANSIENT,
@@ -77,13 +77,6 @@ public final class CommandFailure extends RuntimeException {
   /// Rethrows this failure unless it has the expected exit code.
   public void rethrowUnless(ExitCode expected) {
     if (exitCode != expected) {
-      throw this;
-    }
-  }
-
-  /// Rethrows this failure unless the node is too old to implement the call.
-  public void rethrowUnlessUnimplemented() {
-    if (reason != Reason.ABSENT || exitCode != ExitCode.FAILED) {
       throw this;
     }
   }

@@ -218,7 +218,7 @@ public final class SecondaryCommand extends CommandGroup {
               .setAddress(server.name())
               .setKey(key)
               .addAllZones(view.zones(zones))
-              .setIncludePrivate(includePrivate.checked(session))
+              .setIncludePrivate(includePrivate.isGiven())
               .build();
       var reply =
           session

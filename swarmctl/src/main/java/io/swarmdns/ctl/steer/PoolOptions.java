@@ -1,7 +1,6 @@
 package io.swarmdns.ctl.steer;
 
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.command.NodeVersions;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.CheckDurations;
 import io.swarmdns.proto.CheckSpec;
@@ -162,19 +161,6 @@ final class PoolOptions {
             .orElseThrow(
                 () -> CommandFailure.usage("--check-address: the pool has no target " + served))
             .setCheckAddress(checked.isEmpty() ? "" : address(checked)));
-    requireSupport(session, List.of(pool.build()));
-  }
-
-  /// An older node would ignore these fields.
-  static void requireSupport(CommandSession session, List<PoolSpec> pools)
-      throws InterruptedException {
-    if (pools.stream()
-        .anyMatch(pool ->
-            pool.getCheck().getFollowRedirects()
-                || pool.getTargetsList().stream()
-                    .anyMatch(target -> !target.getCheckAddress().isEmpty()))) {
-      NodeVersions.requireSupport(session, "follow-redirects or check-address");
-    }
   }
 
   private CheckSpec check(CheckSpec.Builder check) {

@@ -1,10 +1,7 @@
 package io.swarmdns.ctl.steer;
 
 import com.google.protobuf.Message;
-import io.grpc.Status;
-import io.grpc.StatusException;
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.command.NodeVersions;
 import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.yaml.YamlReader;
@@ -63,7 +60,6 @@ public record SteeringFiles(ApplySteeringRequest request, List<Change> changes) 
   /// Validates the definitions, and prints the changes that they would make.
   public static SteeringFiles plan(CommandSession session, ApplySteeringRequest definitions)
       throws InterruptedException {
-    NodeVersions.requireSupport(session, "pools from files", NodeVersions.LEVEL_OF_0_3);
     var request = definitions.toBuilder().setKeepStates(true).build();
     var dryRun = request.toBuilder().setDryRun(true).build();
     var reply = session.cluster().call(admin -> admin.applySteering(dryRun));
@@ -173,25 +169,14 @@ public record SteeringFiles(ApplySteeringRequest request, List<Change> changes) 
   private static SteeringDefinitions fetch(CommandSession session, Predicate<String> zones)
       throws InterruptedException {
     var all = ListSteeringRequest.getDefaultInstance();
-    return session
-        .cluster()
-        .call(admin -> {
-          var definitions = SteeringDefinitions.newBuilder();
-          try {
-            admin.listPools(all).getPoolsList().stream()
-                .map(PoolInfo::getPool)
-                .filter(pool -> zones.test(pool.getZone()))
-                .forEach(definitions::addPools);
-            admin.listSteeringPolicies(all).getPoliciesList().stream()
-                .filter(policy -> zones.test(policy.getZone()))
-                .forEach(definitions::addPolicies);
-          } catch (StatusException e) {
-            // A node of an older version has no pools.
-            if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
-              throw e;
-            }
-          }
-          return definitions.build();
-        });
+    var definitions = SteeringDefinitions.newBuilder();
+    session.cluster().call(admin -> admin.listPools(all)).getPoolsList().stream()
+        .map(PoolInfo::getPool)
+        .filter(pool -> zones.test(pool.getZone()))
+        .forEach(definitions::addPools);
+    session.cluster().call(admin -> admin.listSteeringPolicies(all)).getPoliciesList().stream()
+        .filter(policy -> zones.test(policy.getZone()))
+        .forEach(definitions::addPolicies);
+    return definitions.build();
   }
 }

@@ -23,6 +23,7 @@ final class ClusterStatusView {
           .with("LEADER", "leader", status -> Cells.orNull(status.getLeader()))
           .with("TERM", "term", SwarmStatus::getTerm)
           .with("COMMIT INDEX", "committed_index", SwarmStatus::getCommittedIndex)
+          .with("FEATURE LEVEL", "feature_level", ClusterStatusView::featureLevel)
           .with("VOTERS", "voters", ClusterStatusView::voters)
           .with("DESIRED VOTERS", "wanted_voters", SwarmStatus::getWantedVoters)
           .with("ZONES", "zones", SwarmStatus::getZones)
@@ -68,6 +69,10 @@ final class ClusterStatusView {
 
   private ClusterStatusView() {}
 
+  private static @Nullable Integer featureLevel(SwarmStatus status) {
+    return status.getFeatureLevel() == 0 ? null : status.getFeatureLevel();
+  }
+
   private static long voters(SwarmStatus status) {
     return status.getNodesList().stream()
         .map(NodeStatus::getVote)
@@ -83,32 +88,17 @@ final class ClusterStatusView {
     };
   }
 
-  private static String toleranceReason(SwarmStatus status) {
-    return status.hasFailureTolerance()
-        ? status.getFailureTolerance().getReason()
-        : LegacyVerdict.reason(status);
-  }
-
   /// Writes the status as one JSON object.
   static void write(JsonOutput json, SwarmStatus status) {
     json.object();
     COLUMNS.fields(json, status);
-    json.field("editable", LegacyVerdict.orReported(status).getEditable());
+    json.field("editable", status.getVerdict().getEditable());
     json.field("any_node_may_fail", anyNodeMayFail(status));
-    json.field("any_node_may_fail_reason", Cells.orNull(toleranceReason(status)));
+    json.field("any_node_may_fail_reason", Cells.orNull(status.getFailureTolerance().getReason()));
     NodeColumns.COLUMNS.array(json, "nodes", NodeColumns.rows(status));
     WARNINGS.array(json, "warning_details", status.getWarningDetailsList());
-    if (status.getProblemsCount() == 0 && status.getWarningsCount() > 0) {
-      // An earlier release has replied, and an empty list would claim that all is well.
-      json.field("problems", null);
-    } else {
-      PROBLEMS.array(json, "problems", status.getProblemsList());
-    }
-    if (status.hasPending()) {
-      PENDING.array(json, "pending", status.getPending().getStepsList());
-    } else {
-      json.field("pending", null);
-    }
+    PROBLEMS.array(json, "problems", status.getProblemsList());
+    PENDING.array(json, "pending", status.getPending().getStepsList());
     JOBS.array(json, "jobs", status.getJobsList());
     json.field("warnings", List.copyOf(status.getWarningsList()));
     json.endObject().end();

@@ -35,7 +35,7 @@ record StatusText(Terminal terminal, SwarmStatus status) {
   }
 
   private void printFindings() {
-    var verdict = LegacyVerdict.orReported(status);
+    var verdict = status.getVerdict();
     var unreachable = verdict.getUnreachable();
     var summary = (unreachable.isEmpty() ? "" : unreachable + ". ") + verdict.getService();
     var colours = new Colours(terminal);
@@ -47,12 +47,9 @@ record StatusText(Terminal terminal, SwarmStatus status) {
 
     var text = new LabelledText(terminal);
     status.getProblemsList().stream().distinct().forEach(problem -> printProblem(text, problem));
-    if (status.getProblemsCount() == 0) { // An earlier release sends only the warnings.
-      status.getWarningsList().forEach(warning -> text.print("warning", warning));
-    }
     var steps = status.getPending().getStepsList();
     steps.forEach(step -> printPending(text, step));
-    if (status.getProblemsCount() + status.getWarningsCount() + steps.size() > 0) {
+    if (status.getProblemsCount() + steps.size() > 0) {
       terminal.out().println();
     }
   }
@@ -60,7 +57,7 @@ record StatusText(Terminal terminal, SwarmStatus status) {
   private void printProblem(LabelledText text, ClusterProblem problem) {
     var severity = Cells.enumText(problem.getSeverity());
     var message = reporters(problem) + problem.getMessage();
-    if (problem.getRemedy().isEmpty() || hasRemedyInMessage(problem)) {
+    if (problem.getRemedy().isEmpty()) {
       text.print(severity, message);
     } else if (terminal.isTerminal()) {
       text.print(severity, message);
@@ -76,12 +73,6 @@ record StatusText(Terminal terminal, SwarmStatus status) {
     }
     var since = Instant.ofEpochMilli(problem.getSinceMillis()).truncatedTo(ChronoUnit.SECONDS);
     return "at %s since %s: ".formatted(String.join(", ", problem.getNodesList()), since);
-  }
-
-  /// If the message is a warning's whole text, the field `remedy` only repeats it in general terms.
-  private boolean hasRemedyInMessage(ClusterProblem problem) {
-    return status.getWarningDetailsList().stream()
-        .anyMatch(warning -> warning.getText().equals(problem.getMessage()));
   }
 
   private static void printPending(LabelledText text, PendingSummary.Entry step) {

@@ -3,8 +3,6 @@ package io.swarmdns.ctl.web;
 import io.swarmdns.ctl.command.CommandGroup;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.DurationConverter;
-import io.swarmdns.ctl.command.IncludePrivateOption;
-import io.swarmdns.ctl.command.NodeVersions;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.outcome.CommandFailure;
@@ -222,16 +220,13 @@ public final class ApiKeyCommand extends CommandGroup {
 
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException {
-      if (manageCluster) {
-        NodeVersions.requireSupport(session, "--manage-cluster");
-      }
       var origins = zones.stream().map(view::zone).toList();
       var key =
           ApiKey.newBuilder()
               .setName(name)
               .setLevel(AdminPolicy.Level.valueOf(accessLevel.name().toUpperCase(Locale.ROOT)))
               .addAllZones(view.zones(zones))
-              .setIncludePrivate(IncludePrivateOption.checked(session, includePrivate))
+              .setIncludePrivate(includePrivate)
               .addAllTypes(types)
               .setManageCluster(manageCluster)
               .setExpiresMillis(valid == null ? 0 : Instant.now().plus(valid).toEpochMilli());

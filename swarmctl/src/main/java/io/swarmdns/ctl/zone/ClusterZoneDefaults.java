@@ -1,10 +1,7 @@
 package io.swarmdns.ctl.zone;
 
-import io.grpc.Status;
-import io.grpc.StatusException;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.proto.AdminGrpc.AdminBlockingV2Stub;
 import io.swarmdns.proto.GetZoneDefaultsRequest;
 import io.swarmdns.proto.ZoneDefaults;
 import java.util.List;
@@ -22,7 +19,8 @@ public final class ClusterZoneDefaults {
   ZoneDefaults get() {
     if (defaults == null) {
       try {
-        defaults = session.cluster().call(ClusterZoneDefaults::request);
+        var request = GetZoneDefaultsRequest.getDefaultInstance();
+        defaults = session.cluster().call(admin -> admin.getZoneDefaults(request));
       } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
         throw CommandFailure.failed("interrupted while reading the defaults for zones");
@@ -33,16 +31,5 @@ public final class ClusterZoneDefaults {
 
   public List<String> nameServers() {
     return get().getNameServersList();
-  }
-
-  private static ZoneDefaults request(AdminBlockingV2Stub admin) throws StatusException {
-    try {
-      return admin.getZoneDefaults(GetZoneDefaultsRequest.getDefaultInstance());
-    } catch (StatusException e) {
-      if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
-        throw e;
-      }
-      return ZoneDefaults.getDefaultInstance(); // The first release has no defaults.
-    }
   }
 }

@@ -2,7 +2,6 @@ package io.swarmdns.ctl.zone;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.command.NodeVersions;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.FollowPrimariesRequest;
 import io.swarmdns.proto.PrimarySource;
@@ -104,9 +103,6 @@ public final class PrimaryOptions {
   /// Returns the request that these options describe.
   public FollowPrimariesRequest.Builder request(CommandSession session, String origin)
       throws InterruptedException {
-    if (validateDnssec) {
-      NodeVersions.requireSupport(session, "--validate-dnssec");
-    }
     var request =
         FollowPrimariesRequest.newBuilder()
             .setOrigin(origin)

@@ -3,7 +3,6 @@ package io.swarmdns.ctl.zone;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.DurationConverter;
 import io.swarmdns.ctl.edit.OverrideOption;
-import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Printable;
@@ -132,10 +131,6 @@ final class ProtectionOptions {
                 protection.getControllerKeysList().stream(),
                 protection.getControllerApiKeysList().stream())
             .toList();
-    if (controllers.isEmpty() && controllerKeys.size() + controllerApiKeys.size() > 0) {
-      throw CommandFailure.refused(
-          "the node has applied the other options, but does not support controller keys; upgrade all nodes");
-    }
     session.done(
         zone
             + (protection.getProtect() ? " is protected" : " is not protected")

@@ -20,7 +20,6 @@ import io.swarmdns.proto.EndSigningRequest;
 import io.swarmdns.proto.FollowRequest;
 import io.swarmdns.proto.ListZonesRequest;
 import io.swarmdns.proto.PendingStep;
-import io.swarmdns.proto.StatusRequest;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZoneProtection;
 import io.swarmdns.proto.ZoneRequest;
@@ -267,14 +266,6 @@ public final class ZoneCommand extends CommandGroup {
                 + " registrar. swarmctl dnssec status ZONE shows the details.")
     private boolean pending;
 
-    @Option(
-        names = "--page-size",
-        paramLabel = "N",
-        defaultValue = "" + PAGE_SIZE,
-        hidden = true,
-        description = "Number of zones per request, from 1 to 10000.")
-    private int pageSize;
-
     @Mixin private ViewOption view = new ViewOption();
 
     @Override
@@ -282,17 +273,6 @@ public final class ZoneCommand extends CommandGroup {
       if (deleted && pending) {
         throw CommandFailure.usage(
             "--deleted and --pending cannot be used together: a deleted zone has no pending steps");
-      }
-    }
-
-    /// An older node reports no pending steps, which must not be taken for an empty list.
-    private static void requirePendingSteps(CommandSession session) throws InterruptedException {
-      var status =
-          session.cluster().call(admin -> admin.getStatus(StatusRequest.getDefaultInstance()));
-      if (!status.hasPending()) {
-        throw CommandFailure.failed(
-            "cannot list pending steps: node %s runs an earlier version; use swarmctl dnssec status"
-                .formatted(status.getAskedNode()));
       }
     }
 
@@ -306,16 +286,13 @@ public final class ZoneCommand extends CommandGroup {
         session.list(DeletedZoneLookup.COLUMNS, "deleted_zones", "no deleted zones", zones);
         return ExitCode.DONE;
       }
-      if (pending) {
-        requirePendingSteps(session);
-      }
       var listing =
           pending
               ? session.listing(ZoneColumns.PENDING, "zones", "no zone has a pending step")
               : session.listing(ZoneColumns.COLUMNS, "zones", "no zones");
       var request =
           ListZonesRequest.newBuilder()
-              .setPageSize(pageSize)
+              .setPageSize(PAGE_SIZE)
               .setContains(contains)
               .setWithoutDnssec(!session.isJson())
               .setPending(pending);
@@ -326,11 +303,7 @@ public final class ZoneCommand extends CommandGroup {
           session.cluster(),
           request,
           page -> {
-            // An older node ignores the filters in the request.
-            page.stream()
-                .filter(zone -> view.lists(zone.getOrigin()))
-                .filter(zone -> !pending || zone.getPendingCount() > 0)
-                .forEach(listing::add);
+            page.forEach(listing::add);
             // Stop if the output was closed, for example by a pipe into head.
             return !session.terminal().out().checkError();
           });

@@ -60,6 +60,6 @@ final class ZoneCopyCommand extends SwarmCommand {
             .setMustBeNew(true)
             .setPrivate(privacy.isGiven());
     noSign.applyTo(header);
-    return GeneratedImportCall.run(session, edit, placement.applyTo(header).build(), "zone copy");
+    return GeneratedImportCall.run(session, edit, placement.applyTo(header).build());
   }
 }

@@ -1,6 +1,5 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.convert.SkeletonText;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.NamePrompt;
 import io.swarmdns.ctl.command.SwarmCommand;
@@ -18,7 +17,6 @@ import io.swarmdns.proto.DelegationChange;
 import io.swarmdns.proto.ProtectionChange;
 import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.proto.SignZoneRequest;
-import io.swarmdns.proto.ZoneDefaults;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZonePrivacyRequest;
 import io.swarmdns.proto.ZoneSkeleton;
@@ -166,7 +164,6 @@ final class ZoneCreateCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     warnings.forEach(session::warn);
-    privacy.requireSupport(session);
     if (delegate) {
       new DelegationCall(session, zone.id()).checkNewZone(privacy);
     }
@@ -243,11 +240,7 @@ final class ZoneCreateCommand extends SwarmCommand {
           .importFile(session, ZoneFileArguments.of(file, zone.id(), zone.view()));
     }
     var names = new NamePrompt(session).names(zone.id());
-    var defaults =
-        nameServers.isEmpty() || contact == null
-            ? new ClusterZoneDefaults(session).get()
-            : ZoneDefaults.getDefaultInstance();
-    if (nameServers.isEmpty() && defaults.getNameServersCount() == 0) {
+    if (nameServers.isEmpty() && new ClusterZoneDefaults(session).nameServers().isEmpty()) {
       throw CommandFailure.usage(
           "no name servers specified; add --ns ns1.example.net, or set"
               + " defaults for all new zones with: swarmctl zone defaults"
@@ -258,11 +251,7 @@ final class ZoneCreateCommand extends SwarmCommand {
     if (contact != null) {
       skeleton.setContact(NameInput.absolute(names.mailbox(contact), names.zone()));
     }
-    // Only a node of version 0.2.0 uses the text.
-    var text =
-        ZoneText.newBuilder()
-            .setSkeleton(skeleton)
-            .setText(SkeletonText.of(names.zone(), skeleton.build(), defaults));
+    var text = ZoneText.newBuilder().setSkeleton(skeleton);
     return create(
         session,
         placement.applyTo(ZoneEdit.newBuilder().setCreate(text).setPlannedDelegation(delegate)));

@@ -2,7 +2,6 @@ package io.swarmdns.ctl.zone;
 
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.NamePrompt;
-import io.swarmdns.ctl.command.NodeVersions;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Cells;
@@ -123,11 +122,7 @@ final class ZoneDefaultsCommand extends SwarmCommand {
       next.setDatedSerials(serials == Serial.date);
     }
     if (protect != null) {
-      NodeVersions.requireSupport(session, "--protect");
       next.setProtect(protect);
-    }
-    if (sign != null || policy != null) {
-      NodeVersions.requireSupport(session, "--sign", NodeVersions.LEVEL_OF_0_4);
     }
     if (sign != null) {
       next.setSign(sign).setSigningPolicy(sign ? now.getSigningPolicy() : "");

@@ -14,7 +14,6 @@ import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.DeletedZone;
-import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZoneRequest;
@@ -145,17 +144,12 @@ final class ZoneDeletionCommands {
     private ExitCode preview(CommandSession session, ChangesetCall call, DeletedZone deleted)
         throws InterruptedException {
       var plan = call.plan(session.withoutText());
-      var refused = plan.refused();
-      // An older node rejects the preview of every undeletion as malformed.
-      boolean isSupported = refused == null || refused.getKind() != Refused.Kind.MALFORMED;
-      if (isSupported) {
-        plan.throwIfRefused();
-      }
+      plan.throwIfRefused();
       session.print(
           "%s would be restored with its content at serial %d"
               .formatted(zone.id(), Integer.toUnsignedLong(deleted.getSerial())));
       ZoneChangePlan.printEffects(session, plan.summary());
-      return isSupported ? plan.exitCode() : ExitCode.DONE;
+      return plan.exitCode();
     }
 
     private void check(DeletedZone deleted) {

@@ -2,7 +2,6 @@ package io.swarmdns.ctl.zone;
 
 import io.swarmdns.ctl.bulk.ZonesOption;
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.command.NodeVersions;
 import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ZoneArgument;
@@ -85,9 +84,6 @@ final class ZoneExportCommand extends SwarmCommand {
 
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
-    if (differences || withoutUpdates) {
-      NodeVersions.requireSupport(session, differences ? "--differences" : "--without-updates");
-    }
     var request =
         ExportRequest.newBuilder().setDifferences(differences).setWithoutUpdates(withoutUpdates);
     if (directory != null) {

@@ -23,7 +23,6 @@ import io.swarmdns.proto.HistoryReply;
 import io.swarmdns.proto.HistoryRequest;
 import io.swarmdns.proto.Precondition;
 import io.swarmdns.proto.ZoneEdit;
-import io.swarmdns.system.ShellCommand;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -96,10 +95,6 @@ final class ZoneHistoryCommands {
       while (more && left > 0) {
         request.setBeforeSerial(before).setPageSize(Math.min(left, PAGE_MAX));
         HistoryReply page = page(session, request);
-        if (!request.getOwner().isEmpty() && !page.getSelected()) {
-          throw CommandFailure.failed(
-              "the node runs an older version that cannot filter the history by owner name");
-        }
         for (HistoryEntry entry : page.getEntriesList()) {
           if (left-- > 0) {
             if (session.isForPerson()) {
@@ -137,7 +132,7 @@ final class ZoneHistoryCommands {
       try {
         return DeletedZoneLookup.find(session, filter.zone()).map(DeletedZone::getGroup);
       } catch (CommandFailure _) {
-        return Optional.empty(); // older nodes do not keep deleted zones
+        return Optional.empty(); // The caller may not list deleted zones.
       }
     }
   }
@@ -287,37 +282,12 @@ final class ZoneHistoryCommands {
           var request = zone.request();
           expect(session.cluster().call(admin -> admin.getZone(request)).getSerial(), changeset);
         }
-        var plan = plan(session, changeset.build());
+        var plan = new ChangesetCall(changeset.build(), edit.level()).plan(session);
         plan.throwIfRefused();
         bindToPreview(changeset, plan);
         return confirmAndRun(session, "Roll back?", edit, changeset.build());
       }
       return EditRunner.run(session, edit, changeset.build());
-    }
-
-    private ZoneChangePlan plan(CommandSession session, Changeset changeset)
-        throws InterruptedException {
-      try {
-        return new ChangesetCall(changeset, edit.level()).plan(session);
-      } catch (CommandFailure e) {
-        e.rethrowUnlessUnimplemented();
-        if (serial == null) {
-          throw CommandFailure.refused(
-              "the node runs an older version that cannot select the last change; give a serial from: swarmctl zone history "
-                  + ShellCommand.word(zone.id()));
-        }
-        // Older nodes cannot preview edits, so show the diff from the current version to the target
-        // version instead. That diff equals the preview, except for the serial.
-        int now = changeset.getPreconditionsList().getLast().getSerialIs();
-        var request =
-            DiffRequest.newBuilder()
-                .setOrigin(zone.id())
-                .setFromSerial(now)
-                .setToSerial(serial)
-                .build();
-        return ZoneChangePlan.show(
-            session, session.cluster().stream(admin -> admin.getDiff(request)));
-      }
     }
 
     /// Adds a precondition on the serial, so that the rollback undoes only the changes that the
@@ -348,7 +318,7 @@ final class ZoneHistoryCommands {
 
     private HistoryColumns() {}
 
-    /// Omits the serial and the signer's records. An older node reports only the total.
+    /// Omits the serial and the signer's records. Entries from older releases have only the total.
     private static int rrsets(HistoryEntry entry) {
       return entry.hasRrsetsAuthored() ? entry.getRrsetsAuthored() : entry.getRrsetsChanged();
     }

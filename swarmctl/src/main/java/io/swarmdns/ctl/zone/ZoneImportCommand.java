@@ -2,7 +2,6 @@ package io.swarmdns.ctl.zone;
 
 import io.swarmdns.convert.Conversion;
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.command.NodeVersions;
 import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ViewOption;
@@ -161,10 +160,6 @@ final class ZoneImportCommand extends SwarmCommand {
             new ChangesetCall(changeset, edit.level()));
       }
       var text = converter.convert(file);
-      privacy.requireSupport(session);
-      if (overlay) {
-        NodeVersions.requireSupport(session, "--overlay");
-      }
       var steering = steering(session, converter, text);
       var header =
           edit.header(file.zone(), file.name())

@@ -1,7 +1,6 @@
 package io.swarmdns.ctl.zone;
 
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.command.NodeVersions;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.EditOptions;
@@ -64,9 +63,6 @@ final class ZonePtrCommand extends SwarmCommand {
     }
     if (off && !network.isEmpty()) {
       throw CommandFailure.usage("--network requires --from");
-    }
-    if (!network.isEmpty()) {
-      NodeVersions.requireSupport(session, "--network");
     }
     var sources = PtrSources.newBuilder().setNetwork(network);
     for (var typed : from) {

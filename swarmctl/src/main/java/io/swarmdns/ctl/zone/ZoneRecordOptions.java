@@ -60,10 +60,6 @@ final class ZoneRecordOptions {
       var names = new NamePrompt(session).names(zone);
       fields.setContact(NameInput.absolute(names.mailbox(contact), names.zone()));
     }
-    return GeneratedImportCall.run(
-        session,
-        edit,
-        edit.header(zone, "").setFields(fields).build(),
-        "--ttl, --negative-ttl and --contact");
+    return GeneratedImportCall.run(session, edit, edit.header(zone, "").setFields(fields).build());
   }
 }

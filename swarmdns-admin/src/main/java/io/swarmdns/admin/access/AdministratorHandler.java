@@ -66,8 +66,6 @@ public record AdministratorHandler(AdminContext context, IssuerStore issuer) {
       throw Arguments.invalid(
           "--include-private requires --zone or --view; an administrator without a zone list already has access to all private zones");
     }
-    Arguments.requireSupportedScope(
-        context.clusterSettings(), request.getZonesList(), request.getIncludePrivate());
     if (request.getZonesCount() > ZONES_MAX) {
       throw Arguments.invalid(
           "too many zones for one administrator: "

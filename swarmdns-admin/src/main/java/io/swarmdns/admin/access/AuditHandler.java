@@ -5,7 +5,6 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.HistoryAccess;
 import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.authority.placement.GroupRoster;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.cluster.audit.AuditReader;
 import io.swarmdns.cluster.audit.NewestEntries;
 import io.swarmdns.proto.AuditEntry;
@@ -37,9 +36,6 @@ public record AuditHandler(AdminContext context, AuditReader reader) {
   /// the call. Blocks.
   public AuditReply get(AuditRequest request) throws IOException {
     int limit = Arguments.pageSize(request.getLimit(), LIMIT_DEFAULT, LIMIT_MAX);
-    if (request.hasAfter()) {
-      context.requireLevel(FeatureLevel.AUDIT_CURSOR);
-    }
     var merged = new NewestEntries(limit + 1);
     reader
         .newest(limit + 1, nowMillis(), filter(request).and(visible()).and(withoutHiddenZones()))

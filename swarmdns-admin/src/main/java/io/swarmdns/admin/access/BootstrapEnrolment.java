@@ -5,7 +5,6 @@ import io.netty.bootstrap.Bootstrap;
 import io.swarmdns.admin.node.NodeHandler;
 import io.swarmdns.admin.node.NodeRemovalCheck;
 import io.swarmdns.admin.rpc.AdminContext;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.peer.enrolment.BootstrapPlan;
@@ -88,11 +87,6 @@ public record BootstrapEnrolment(AdminContext context, BootstrapPlan plan, Enrol
       // The founding node enrols itself only while the cluster has no nodes, so no other node may
       // be enrolled before it.
       return Optional.of(new Deferred("the contacted cluster member is still starting"));
-    }
-    if (plan.isRemovable(node) && now.featureLevel() < FeatureLevel.NON_VOTERS) {
-      return Optional.of(
-          new Deferred(
-              "some members do not support non-voting primary nodes; upgrade all members first"));
     }
     if (now.isRevoked(enrolment)) {
       return Optional.of(

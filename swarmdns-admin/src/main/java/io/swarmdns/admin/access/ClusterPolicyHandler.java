@@ -5,9 +5,7 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.authority.settings.DefaultSigning;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.Sockets;
 import io.swarmdns.proto.ZoneDefaults;
@@ -25,9 +23,12 @@ public record ClusterPolicyHandler(AdminContext context) {
   }
 
   public Done setSockets(Actor actor, Sockets wanted) throws InterruptedException {
+    if (!wanted.getGuarded()) {
+      throw Arguments.invalid(
+          "the admin sockets of witnesses and backup nodes cannot be opened; use a primary node, or an identity from swarmctl admin create");
+    }
     return context.changeIfNeeded(
-        actor,
-        now -> SettingsChanges.policy(now, policy -> policy.setGuarded(wanted.getGuarded())));
+        actor, now -> SettingsChanges.policy(now, policy -> policy.setGuarded(true)));
   }
 
   public ZoneDefaults zoneDefaults() {
@@ -50,7 +51,6 @@ public record ClusterPolicyHandler(AdminContext context) {
     }
     var checked = wanted.toBuilder().clearNameServers().clearProtect();
     if ((wanted.hasProtect() ? wanted : now.zoneDefaults()).getProtect()) {
-      SettingsWriter.requireLevel(now, FeatureLevel.GUARDS);
       checked.setProtect(true);
     }
     addSigning(now, wanted, checked);
@@ -74,7 +74,6 @@ public record ClusterPolicyHandler(AdminContext context) {
       }
       return;
     }
-    SettingsWriter.requireLevel(now, FeatureLevel.DEFAULT_SIGNING);
     Arguments.requireSigningPolicy(now, policy);
     var name = policy.isEmpty() ? chosen.getSigningPolicy() : policy;
     checked.setSign(true).setSigningPolicy(DefaultSigning.namesStoredPolicy(name) ? name : "");

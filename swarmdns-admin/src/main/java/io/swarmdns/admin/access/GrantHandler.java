@@ -9,7 +9,6 @@ import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.admin.rpc.ZoneListCheck;
 import io.swarmdns.admin.zone.edit.ViewWarnings;
 import io.swarmdns.authority.acl.MetadataAcl;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.GrantNumbers;
 import io.swarmdns.authority.settings.MetadataEntries;
 import io.swarmdns.authority.settings.Settings;
@@ -42,7 +41,6 @@ public record GrantHandler(AdminContext context) {
   }
 
   public GrantInfo add(Actor actor, Grant request) throws InterruptedException {
-    context.requireLevel(featureLevel(request));
     var grant =
         GrantValidator.validate(request).toBuilder()
             .setCreatedMillis(context.clock().millis())
@@ -69,15 +67,6 @@ public record GrantHandler(AdminContext context) {
         .setAdvice(Diagnostics.text(warnings))
         .addAllDiagnostics(warnings)
         .build();
-  }
-
-  public static int featureLevel(Grant grant) {
-    if (grant.getIncludePrivate() || grant.getVerbsList().contains(Verb.QUERY)) {
-      return FeatureLevel.VIEWS;
-    }
-    return grant.getVerbsList().contains(Verb.UPDATE)
-        ? FeatureLevel.UPDATES
-        : FeatureLevel.TRANSFERS;
   }
 
   /// Finds an existing grant that equals the given one, ignoring the creation time.

@@ -4,10 +4,8 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.SettingReferences;
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.tsig.TsigAlgorithm;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.HmacMd5Setting;
@@ -96,9 +94,7 @@ public record TsigKeyHandler(AdminContext context) {
         now -> {
           var existing =
               now.all(Kind.TSIG_KEY).stream().filter(TsigKeyHandler::isHmacMd5).findFirst();
-          if (request.getAllowed()) {
-            SettingsWriter.requireLevel(now, FeatureLevel.ACCESS_OPTIONS);
-          } else if (existing.isPresent()) {
+          if (!request.getAllowed() && existing.isPresent()) {
             throw Arguments.failedPrecondition(
                 "TSIG key "
                     + existing.get().getKey().getName()

@@ -7,7 +7,6 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminChannel;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.proto.Done;
@@ -25,7 +24,6 @@ import java.util.Optional;
 public record CertificateHandler(AdminContext context, BindableService service) {
   public TlsCertificateStatus request(Actor actor, TlsCertificateRequest request)
       throws InterruptedException, IOException {
-    context.requireLevel(FeatureLevel.CERTIFICATES);
     try (var channel = AdminChannel.ofCurrentCaller(service, context.workers())) {
       context.changeIfNeeded(
           actor,

@@ -6,7 +6,6 @@ import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.check.ClusterRecords;
 import io.swarmdns.admin.rpc.AdminChannel;
 import io.swarmdns.admin.rpc.AdminContext;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.proto.ManagedCertificate;
 import io.swarmdns.proto.TlsCertificateRequest;
@@ -142,11 +141,7 @@ public final class CertificateJob {
         caaObstacle(ca, records, next.getRequest())
             .ifPresent(text -> next.setFailure(next.getFailure() + "; " + text));
       }
-      // An older leader would never reset the count.
-      progress.save(_ ->
-          context.clusterSettings().featureLevel() < FeatureLevel.ORDER_REFUSALS
-              ? next.clearRefusals()
-              : next);
+      progress.save(_ -> next);
       LOG.warn(
           "cannot obtain the TLS certificate, retrying at {}: {}",
           Instant.ofEpochMilli(next.getDueMillis()),

@@ -58,7 +58,7 @@ public final class CertificateSetting {
           return new Problem(
               ProblemKind.TLS_CERTIFICATE,
               message + cause,
-              Remedy.clause("for details, run swarmctl certificate show"));
+              Remedy.of("For details, run swarmctl certificate show"));
         });
   }
 }

@@ -8,7 +8,6 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.zone.edit.ZoneContent;
 import io.swarmdns.admin.zone.export.ExportHandler;
 import io.swarmdns.authority.restore.RecoverySerials;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.Vault;
@@ -113,10 +112,7 @@ public final class BackupRestoreHandler {
   public SavedZoneEpochs epochs(SavedZoneRequest request) {
     try {
       var epochs = zones(vaults.get(), request, _ -> {}).epochs(untilMillis(request));
-      return SavedZoneEpochs.newBuilder()
-          .addAllEpochs(epochs)
-          .setZoneStreams(context.clusterSettings().featureLevel() >= FeatureLevel.ONE_HISTORY)
-          .build();
+      return SavedZoneEpochs.newBuilder().addAllEpochs(epochs).setZoneStreams(true).build();
     } catch (IOException e) {
       throw unreadable(e);
     }
@@ -125,7 +121,6 @@ public final class BackupRestoreHandler {
   /// Sends a zone as a zone stream.
   public void stream(SavedZoneRequest request, ResponseStream<SavedZonePiece> responses)
       throws InterruptedException {
-    context.requireLevel(FeatureLevel.ONE_HISTORY);
     var sender =
         new SavedZoneSender(
             restoredId(request), context.clusterSettings(), context.store().hasher(), responses);
@@ -135,7 +130,7 @@ public final class BackupRestoreHandler {
     responses.complete();
   }
 
-  /// Sends a zone as a zone file, for clients of earlier releases.
+  /// Sends a zone as a zone file.
   public void export(SavedZoneRequest request, ResponseStream<TextPiece> responses)
       throws InterruptedException {
     var as = restoredId(request);

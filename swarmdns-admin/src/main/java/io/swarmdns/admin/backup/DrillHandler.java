@@ -5,7 +5,6 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.backup.drill.DrillKeys;
 import io.swarmdns.cluster.backup.drill.DrillProcess;
@@ -96,16 +95,12 @@ public final class DrillHandler {
     }
     try {
       var reachable = vaults.get();
-      var outcome =
-          new io.swarmdns.cluster.backup.drill.BackupDrill(
-                  context.groups(), reachable, external, LAG_MAX)
-                  .run(context::clusterSettings, signer, request.getKeysList(), new DrillProcess())
-                  .toBuilder()
-                  .addAllWarnings(reachable.warnings());
-      if (context.clusterSettings().featureLevel() >= FeatureLevel.FORMER_ISSUERS) {
-        outcome.setSigner(signer.getEd25519());
-      }
-      return outcome;
+      return new io.swarmdns.cluster.backup.drill.BackupDrill(
+              context.groups(), reachable, external, LAG_MAX)
+              .run(context::clusterSettings, signer, request.getKeysList(), new DrillProcess())
+              .toBuilder()
+              .addAllWarnings(reachable.warnings())
+              .setSigner(signer.getEd25519());
     } finally {
       drilling.set(false);
     }
@@ -114,9 +109,6 @@ public final class DrillHandler {
   /// Returns a change that stores the drill both as the latest result and in the drill history.
   private static SettingsChange.Builder recordChange(Settings now, BackupDrill drill) {
     var stored = drill.toBuilder().clearWarnings();
-    if (now.featureLevel() < FeatureLevel.VAULT_STATES) {
-      stored.clearVaults();
-    }
     var change = SettingsChange.newBuilder();
     for (String name : List.of(Settings.SINGLETON, String.format("%015d", drill.getTimeMillis()))) {
       change.addSet(SettingsChanges.setting(Kind.BACKUP_DRILL, name).setBackupDrill(stored));

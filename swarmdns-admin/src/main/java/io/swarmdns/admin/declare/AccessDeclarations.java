@@ -111,7 +111,6 @@ final class AccessDeclarations {
   }
 
   private SettingKey addGrant(Grant grant) {
-    draft.context.requireLevel(GrantHandler.featureLevel(grant));
     ZoneListCheck.requireViews(draft.now(), grant.getZonesList());
     grant.getKeysList().forEach(key -> Arguments.tsigKey(draft.now(), key));
     var setting = SettingsChanges.setting(Kind.GRANT, Integer.toString(++lastGrant));

@@ -15,14 +15,12 @@ import io.swarmdns.admin.zone.GroupHandlerRegistry;
 import io.swarmdns.admin.zone.ZoneListHandler;
 import io.swarmdns.admin.zone.edit.ViewWarnings;
 import io.swarmdns.authority.edit.ChangesetParser;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.ApplySettingsReply;
 import io.swarmdns.proto.ApplySettingsRequest;
 import io.swarmdns.proto.Declarations;
-import io.swarmdns.proto.DeclaredZone;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.ExportSettingsReply;
 import io.swarmdns.proto.ExportSettingsRequest;
@@ -47,13 +45,8 @@ public record DeclarationHandler(
 
   public ExportSettingsReply export(Actor actor, ExportSettingsRequest request)
       throws InterruptedException {
-    // An older node would omit the comments and the PTR settings of its zones.
-    context.requireLevel(FeatureLevel.ONE_LIFE_CYCLE);
     var now = context.clusterSettings();
-    var reply =
-        new ClusterExport(now, zones())
-            .reply()
-            .setSupportsManages(now.featureLevel() >= FeatureLevel.MANAGED_SCOPES);
+    var reply = new ClusterExport(now, zones()).reply().setSupportsManages(true);
     if (request.getSecrets()) {
       // The disclosure is committed first, so that it appears in the audit log.
       var shown =
@@ -166,10 +159,6 @@ public record DeclarationHandler(
     if (hasUnknownFields(request.getSettings())) {
       throw Arguments.invalid(
           "the settings use features that this node does not support; upgrade the node");
-    }
-    if (request.getZoneFilesCount() > 0
-        || request.getSettings().getZonesList().stream().anyMatch(DeclaredZone::hasPtr)) {
-      context.requireLevel(FeatureLevel.ONE_LIFE_CYCLE);
     }
     if (request.getComment().length() > ChangesetParser.COMMENT_LENGTH_MAX) {
       throw Arguments.invalid(

@@ -3,7 +3,6 @@ package io.swarmdns.admin.declare;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.authority.settings.DelegationSettings;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.ViewSettings;
 import io.swarmdns.proto.Declarations;
 import io.swarmdns.proto.DeclaredZone;
@@ -56,7 +55,6 @@ record DelegationDeclaration(ZoneDeclarations all, ZoneId id, DeclaredZone wante
         || draft.wanted(parent.toString()).hasPrimaries()) {
       throw invalid("delegate cannot change the secondary zone " + parent);
     }
-    draft.context.requireLevel(FeatureLevel.DELEGATIONS);
     var request = DelegationChange.newBuilder().setOrigin(id.toString()).setDelegate(true).build();
     // The delegation precedes the signing of the parent, but must follow a publication.
     boolean isPublished = all.info(id).getPrivate() && !all.willBePrivate(id);

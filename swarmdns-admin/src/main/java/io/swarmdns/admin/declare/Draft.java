@@ -6,11 +6,8 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.ApiKeys;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.authority.settings.SettingKinds;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.settings.SettingsValidator;
-import io.swarmdns.authority.submit.FeatureLevelTooLow;
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingStub;
 import io.swarmdns.proto.AdminPolicy.Level;
@@ -138,11 +135,6 @@ final class Draft {
 
   void apply(SettingsChange.Builder change) {
     var built = change.build();
-    built
-        .getSetList()
-        .forEach(setting ->
-            SettingsWriter.requireLevel(
-                now, SettingKinds.of(setting.getKey().getKind()).featureLevel()));
     SettingsValidator.rejection(now, built)
         .ifPresent(reason -> {
           throw Arguments.invalid(reason);
@@ -213,8 +205,7 @@ final class Draft {
     try {
       validation.run();
     } catch (StatusRuntimeException e) {
-      if (e instanceof FeatureLevelTooLow
-          || e.getStatus().getCode() == Status.Code.UNAVAILABLE
+      if (e.getStatus().getCode() == Status.Code.UNAVAILABLE
           || e.getStatus().getCode() == Status.Code.PERMISSION_DENIED) {
         throw e;
       }

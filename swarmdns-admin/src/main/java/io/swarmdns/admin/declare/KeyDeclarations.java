@@ -6,7 +6,6 @@ import io.swarmdns.admin.access.TsigKeyProposal;
 import io.swarmdns.admin.rpc.ApiKeys;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.SettingReferences;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.peer.channel.Caller;
@@ -66,9 +65,6 @@ record KeyDeclarations(Draft draft) {
 
   void add() {
     var wanted = draft.wanted();
-    if (wanted.getAllowHmacMd5()) {
-      draft.context.requireLevel(FeatureLevel.ACCESS_OPTIONS);
-    }
     if (wanted.hasAllowHmacMd5() || (draft.pruning.covers("keys") && !draft.scope.isLimited())) {
       SettingsChanges.policy(
               draft.now(), policy -> policy.setHmacMd5Allowed(wanted.getAllowHmacMd5()))
@@ -169,8 +165,6 @@ record KeyDeclarations(Draft draft) {
     if (key.build().equals(old)) {
       return;
     }
-    // From this level on, the leader checks that each secret is unique.
-    draft.context.requireLevel(FeatureLevel.ONE_LIFE_CYCLE);
     if (key.getManageCluster() || old.getManageCluster()) {
       draft.requireClusterManager();
     }

@@ -6,7 +6,6 @@ import io.swarmdns.admin.guard.ProtectionHandler;
 import io.swarmdns.admin.guard.ProtectionValidator;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.proto.DeclaredZone;
 import io.swarmdns.proto.IgnoredRecords;
 import io.swarmdns.proto.Setting;
@@ -89,7 +88,6 @@ final class RecordRuleDeclaration {
   }
 
   private void changeIgnorePatterns() {
-    draft.context.requireLevel(FeatureLevel.MANAGED_SCOPES);
     var patterns = Arguments.ignorePatterns(id, wanted.getIgnoreList());
     var setting =
         SettingsChanges.setting(Kind.IGNORED_RECORDS, id.toString())

@@ -1,7 +1,6 @@
 package io.swarmdns.admin.declare;
 
 import io.swarmdns.admin.steer.SteeringUsesHandler;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.SettingReferences;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.settings.SteeringSettings;
@@ -123,8 +122,6 @@ record ScopeCheck(Draft draft, Set<String> zones, SteeringUsesHandler uses) {
   }
 
   private Optional<String> outsideSteeringUser(SettingKey key) {
-    // An older node does not report the zones that use a pool.
-    draft.context.requireLevel(FeatureLevel.MANAGED_SCOPES);
     var found = uses.find(key);
     var policies =
         new SteeringSettings(draft.before)

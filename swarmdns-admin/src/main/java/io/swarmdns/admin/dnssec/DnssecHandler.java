@@ -15,7 +15,6 @@ import io.swarmdns.authority.dnssec.KnownDs;
 import io.swarmdns.authority.dnssec.hsm.HsmException;
 import io.swarmdns.authority.dnssec.operator.SigningPolicyCheck;
 import io.swarmdns.authority.dnssec.operator.SigningPolicyLimits;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.SettingReferences;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.GroupContext;
@@ -90,7 +89,6 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
   public ZoneSigning rollKeys(Actor actor, RollKeysRequest request) throws InterruptedException {
     var id = actor.requireZone(request.getOrigin());
     if (request.getKeep()) {
-      context.requireLevel(FeatureLevel.EXTERNAL_KEYS);
       return showIfSigned(id, zones.keepExposedKeys(actor.author(), id));
     }
     requireOnlineKsk(id, request);
@@ -276,10 +274,6 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
   /// Validates a policy, and returns the change that sets or deletes it.
   public SettingsChange.Builder policyChange(Settings now, SigningPolicySetting request) {
     var wanted = request.getPolicy();
-    context.requireLevel(
-        wanted.getDevice() || wanted.getZonemd() || wanted.getSignal()
-            ? FeatureLevel.EXTERNAL_KEYS
-            : FeatureLevel.SIGNING);
     var name = request.getName();
     if (name.isEmpty() || name.length() > POLICY_NAME_MAX) {
       throw Arguments.invalid(

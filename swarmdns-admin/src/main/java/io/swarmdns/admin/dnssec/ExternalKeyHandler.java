@@ -4,7 +4,6 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.authority.dnssec.operator.ExternalKeyOperations;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.proto.ForeignKeysChange;
 import io.swarmdns.proto.SignatureRequest;
 import io.swarmdns.proto.SignatureText;
@@ -26,7 +25,6 @@ public record ExternalKeyHandler(AdminContext context, DnssecHandler signing) {
 
   private ZoneId requireSigned(Actor actor, String name) {
     var zone = actor.requireZone(name);
-    context.requireLevel(FeatureLevel.EXTERNAL_KEYS);
     signing.show(zone);
     return zone;
   }
@@ -72,9 +70,6 @@ public record ExternalKeyHandler(AdminContext context, DnssecHandler signing) {
   public ZoneSigning changeForeignKeys(Actor actor, ForeignKeysChange change)
       throws InterruptedException {
     var zone = requireSigned(actor, change.getOrigin());
-    if (change.getConfirm() || change.getSetServers()) {
-      context.requireLevel(FeatureLevel.DNSSEC_SAFETY);
-    }
     try {
       boolean isSigned = zones().changeForeignKeys(actor.author(), zone, change);
       return signing.showIfSigned(zone, isSigned).toBuilder()

@@ -7,7 +7,6 @@ import io.swarmdns.authority.dnssec.keys.HsmZoneKeys;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.problem.ProblemMessages;
-import io.swarmdns.authority.problem.Remedy;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.Role;
 import io.swarmdns.proto.ZoneSigning;
@@ -70,8 +69,7 @@ public record HsmReport(AdminContext context) {
             new Problem(
                     ProblemKind.HSM,
                     HsmMonitor.describe(
-                        node, localFailure(node).orElse("see that node's log for the reason")),
-                    Remedy.NONE)
+                        node, localFailure(node).orElse("see that node's log for the reason")))
                 .about("node " + node))
         .toList();
   }

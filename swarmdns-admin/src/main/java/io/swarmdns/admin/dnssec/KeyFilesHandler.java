@@ -6,7 +6,6 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.authority.dnssec.ImportedKeys;
 import io.swarmdns.authority.dnssec.operator.SigningPolicyCheck;
 import io.swarmdns.authority.dnssec.operator.ZoneKeyExport;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningPolicy;
@@ -28,9 +27,6 @@ public record KeyFilesHandler(AdminContext context, DnssecHandler signing) {
   /// Continues to sign a zone that was signed elsewhere, with the keys in the request.
   ZoneSigning importKeys(Actor actor, ZoneId zone, SignZoneRequest request)
       throws InterruptedException {
-    if (request.getKeysList().stream().anyMatch(key -> !key.getDeviceKey().isEmpty())) {
-      context.requireLevel(FeatureLevel.EXTERNAL_KEYS);
-    }
     var known = context.clusterSettings().signedZone(zone);
     var warnings = new ArrayList<String>();
     try {

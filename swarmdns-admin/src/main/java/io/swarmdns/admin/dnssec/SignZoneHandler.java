@@ -9,7 +9,6 @@ import io.swarmdns.authority.dnssec.ClusterSigner;
 import io.swarmdns.authority.dnssec.KnownDs;
 import io.swarmdns.authority.dnssec.hsm.HsmException;
 import io.swarmdns.authority.dnssec.operator.ManualKeyChange;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.proto.KeyChange;
 import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.proto.SignedZone;
@@ -31,10 +30,7 @@ public record SignZoneHandler(AdminContext context, DnssecHandler signing) {
 
   public ZoneSigning sign(Actor actor, SignZoneRequest request) throws InterruptedException {
     var zone = actor.requireZone(request.getOrigin());
-    context.requireLevel(
-        request.getOfflineKsk() ? FeatureLevel.EXTERNAL_KEYS : FeatureLevel.SIGNING);
     if (request.hasKeyChange() || request.getAutomatic() || request.hasNsec3()) {
-      context.requireLevel(FeatureLevel.DNSSEC_SAFETY);
       requireConsistent(request);
     }
     awaitZone(zone);
@@ -234,9 +230,6 @@ public record SignZoneHandler(AdminContext context, DnssecHandler signing) {
 
   private void requireSignable(ZoneId zone) {
     signing.rejectOverlay(zone);
-    if (context.clusterSettings().primarySource(zone).isPresent()) {
-      context.requireLevel(FeatureLevel.EXTERNAL_KEYS);
-    }
     boolean isOfFile =
         context.groups().apply(0).filter(group -> group.state().isFromFile(zone)).isPresent();
     if (isOfFile) {

@@ -2,10 +2,8 @@ package io.swarmdns.admin.guard;
 
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.cluster.stats.Resolution;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -27,7 +25,6 @@ public record ProtectionValidator(Settings settings, ZoneId zone) {
   private static final int IN_USE_SECONDS_MIN = 10;
 
   public Setting.Builder setting(ZoneProtection wanted) {
-    SettingsWriter.requireLevel(settings, FeatureLevel.GUARDS);
     int seconds = wanted.getInUseSeconds();
     if (seconds != 0
         && (seconds < IN_USE_SECONDS_MIN || seconds > Resolution.RETENTION.toSeconds())) {
@@ -36,9 +33,6 @@ public record ProtectionValidator(Settings settings, ZoneId zone) {
               .formatted(IN_USE_SECONDS_MIN, Resolution.RETENTION.toDays()));
     }
     int controllers = wanted.getControllerKeysCount() + wanted.getControllerApiKeysCount();
-    if (controllers > 0) {
-      SettingsWriter.requireLevel(settings, FeatureLevel.CONTROLLER_KEYS);
-    }
     if (controllers
             + wanted.getLocksCount()
             + wanted.getExemptKeysCount()

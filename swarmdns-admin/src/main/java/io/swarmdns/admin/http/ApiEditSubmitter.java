@@ -185,8 +185,6 @@ public record ApiEditSubmitter(ApiCall call, boolean reportsWarnings) {
     }
   }
 
-  /// A holder of version 0.3.0 waits this long after the commit, so the minimum is applied here
-  /// too.
   private int budgetMillis() {
     return (int) call.budget().finalWaitMillis();
   }

@@ -9,14 +9,10 @@ import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonWriter;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
-import io.swarmdns.proto.ApiError;
-import io.swarmdns.proto.ChangeResult;
-import io.swarmdns.proto.ZonePlan;
 import io.swarmdns.transport.http.WebExchange;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.Writer;
-import java.util.LinkedHashMap;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
@@ -118,20 +114,7 @@ public final class Json {
 
     @Override
     public void write(JsonWriter out, Message message) throws IOException {
-      if (message instanceof ApiError
-          || message instanceof ChangeResult
-          || message
-              instanceof ZonePlan) { // These bodies were released with spaces at their top level.
-        var fields = new LinkedHashMap<String, Object>();
-        for (var field : message.getDescriptorForType().getFields()) {
-          if (!field.toProto().getProto3Optional() || message.hasField(field)) {
-            fields.put(field.getName(), message.getField(field));
-          }
-        }
-        Json.write(fields, out);
-      } else {
-        printer.appendTo(message, ((DirectWriter) out).beginValue());
-      }
+      printer.appendTo(message, ((DirectWriter) out).beginValue());
     }
 
     @Override

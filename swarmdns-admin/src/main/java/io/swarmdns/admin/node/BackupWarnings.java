@@ -28,7 +28,7 @@ final class BackupWarnings {
           new Problem(
               ProblemKind.NO_BACKUPS,
               "backups are not set up",
-              Remedy.clause("run swarmctl backup setup NAME")));
+              Remedy.of("Run swarmctl backup setup NAME")));
     }
     settings
         .backups()
@@ -40,7 +40,7 @@ final class BackupWarnings {
           new Problem(
                   ProblemKind.BACKUP_FAILED,
                   unsaved.getWhat() + " is not backed up (" + unsaved.getWhy() + ")",
-                  Remedy.sentence("Fix the cause, then run swarmctl backup now"))
+                  Remedy.of("Fix the cause, then run swarmctl backup now"))
               .reportedBy(unsaved.getNode())
               .since(unsaved.getSinceMillis()));
     }
@@ -53,8 +53,8 @@ final class BackupWarnings {
                 new Problem(
                     ProblemKind.BACKUP_OVERDUE,
                     "a backup is " + late.toMinutes() + " minutes overdue",
-                    Remedy.clause(
-                        "swarmctl backup list shows the placement group and the reason"))));
+                    Remedy.of(
+                        "Find the placement group and the reason with swarmctl backup list"))));
     settings
         .get(Kind.BACKUP_DRILL, Settings.SINGLETON)
         .flatMap(last -> ofDrill(last.getBackupDrill()))
@@ -64,8 +64,8 @@ final class BackupWarnings {
           new Problem(
               ProblemKind.BACKUP_SIGNER_UNTESTED,
               "the nodes have signed backups with different keys, so a backup key may reject new backups",
-              Remedy.clause(
-                  "run swarmctl backup drill --key FILE with each backup key, and see swarmctl issuer repair --help if one fails")));
+              Remedy.of(
+                  "Run swarmctl backup drill --key FILE with each backup key, and see swarmctl issuer repair --help if one fails")));
     }
     return warnings;
   }
@@ -90,7 +90,7 @@ final class BackupWarnings {
         new Problem(
                 ProblemKind.DRILL_FAILED,
                 "the last restore drill failed (" + cause + ")",
-                Remedy.sentence("Fix the cause, then run swarmctl backup drill --key FILE again"))
+                Remedy.of("Fix the cause, then run swarmctl backup drill --key FILE again"))
             .reportedBy(drill.getNode())
             .since(drill.getTimeMillis()));
   }

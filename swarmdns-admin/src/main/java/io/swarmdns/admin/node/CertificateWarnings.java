@@ -44,8 +44,8 @@ record CertificateWarnings(AdminContext context, IssuerHandler issuer, Instant n
             ProblemKind.ROOT_EXPIRY,
             "the cluster's root certificate ends on %s, and no certificate can outlast it"
                 .formatted(date(expiry)),
-            Remedy.clause(
-                "restore a backup into a new cluster with swarmdnsd restore --from VAULT --key FILE, and join the nodes to that cluster")));
+            Remedy.of(
+                "Restore a backup into a new cluster with swarmdnsd restore --from VAULT --key FILE, and join the nodes to that cluster")));
   }
 
   private Optional<Problem> ofIssuer(Instant rootExpiry) {
@@ -59,8 +59,8 @@ record CertificateWarnings(AdminContext context, IssuerHandler issuer, Instant n
               ProblemKind.ISSUER_EXPIRY,
               "the cluster's issuing certificate, which ends on %s, is not valid now"
                   .formatted(date(expiry)),
-              Remedy.clause(
-                  "check the clock, run swarmdnsd renew-issuer --root-key FILE on each primary node, and then run swarmctl issuer replace --root-key FILE")));
+              Remedy.of(
+                  "Check the clock, run swarmdnsd renew-issuer --root-key FILE on each primary node, and then run swarmctl issuer replace --root-key FILE")));
     }
     if (!expiry.isBefore(now.plus(ISSUER_EXPIRY_NOTICE))) {
       return Optional.empty();
@@ -70,7 +70,7 @@ record CertificateWarnings(AdminContext context, IssuerHandler issuer, Instant n
             ProblemKind.ISSUER_EXPIRY,
             "the cluster's issuing certificate expires on %s, after which the nodes can no longer authenticate each other"
                 .formatted(date(expiry)),
-            Remedy.clause("replace it with swarmctl issuer replace --root-key FILE")));
+            Remedy.of("Replace it with swarmctl issuer replace --root-key FILE")));
   }
 
   private Optional<Problem> ofAdministrator(String name, Instant expiry) {
@@ -81,8 +81,8 @@ record CertificateWarnings(AdminContext context, IssuerHandler issuer, Instant n
         "the certificate of administrator %s %s on %s"
             .formatted(name, expiry.isBefore(now) ? "expired" : "expires", date(expiry));
     var remedy =
-        Remedy.clause(
-            "create a new administrator with swarmctl admin create NAME, then run ",
+        Remedy.of(
+            "Create a new administrator with swarmctl admin create NAME, then run ",
             ShellCommand.of("swarmctl admin revoke", name));
     return Optional.of(
         new Problem(ProblemKind.ADMINISTRATOR_EXPIRY, message, remedy)

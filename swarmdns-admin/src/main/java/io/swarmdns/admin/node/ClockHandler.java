@@ -4,7 +4,6 @@ import io.grpc.Status;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.RetentionTime;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.peer.channel.GrpcError;
@@ -22,11 +21,12 @@ public record ClockHandler(AdminContext context, Supplier<ClockSkew> skew) {
 
   public ConfirmClockReply confirm(Actor actor, ConfirmClockRequest request)
       throws InterruptedException {
-    context.requireLevel(FeatureLevel.RETENTION_TIME);
     var clocks = skew.get();
     if (clocks.agreementOf(context.node()) != ClockSkew.Agreement.AGREES) {
       throw Arguments.failedPrecondition(
-          "the time was not confirmed: " + clocks.warning().orElseThrow());
+          "the time was not confirmed: "
+              + clocks.warning().orElseThrow()
+              + "; correct the clock first");
     }
     long nowMillis = context.clock().millis();
     var claimed = Instant.ofEpochMilli(request.getTimeMillis());

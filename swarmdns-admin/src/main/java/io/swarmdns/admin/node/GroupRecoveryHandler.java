@@ -7,7 +7,6 @@ import io.swarmdns.admin.zone.GroupHandlerRegistry;
 import io.swarmdns.authority.placement.GroupPlacement;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.LostZoneNames;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.PlacedGroup;
 import io.swarmdns.proto.RecoverGroupReply;
@@ -174,12 +173,6 @@ public record GroupRecoveryHandler(AdminContext context) {
             .map(zone -> zone.getKey().toString())
             .sorted()
             .toList();
-    var obstacle =
-        new LostZoneNames(context.clusterSettings(), zones)
-            .obstacle(zone -> context.locator().groupOf(zone).isPresent());
-    if (obstacle.isPresent()) {
-      throw Arguments.failedPrecondition(obstacle.get());
-    }
     return RecoverGroupReply.newBuilder()
         .addAllZones(zones)
         .addConsequences(
@@ -192,13 +185,9 @@ public record GroupRecoveryHandler(AdminContext context) {
   private String anyPrimary() {
     var now = context.clusterSettings();
     return context.nodes().alive(now, Role.PRIMARY).stream()
-        .filter(node -> node.getFeatureLevel() >= FeatureLevel.RECOVERY)
         .map(NodeMetadata::getName)
         .findFirst()
-        .orElseThrow(() ->
-            Arguments.failedPrecondition(
-                "no running primary node has a version of SwarmDNS that"
-                    + " supports group recovery; upgrade a primary node"));
+        .orElseThrow(() -> Arguments.failedPrecondition("no primary node is running; start one"));
   }
 
   /// Releases the names of the lost zones, so that the zones can be created again.

@@ -1,7 +1,5 @@
 package io.swarmdns.admin.node;
 
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.GroupInfo;
@@ -51,15 +49,8 @@ record GroupUsage(AdminContext context) {
   }
 
   private static ListGroupsReply read(AdminGrpc.AdminBlockingStub peer) {
-    try {
-      return peer.withDeadlineAfter(TIMEOUT)
-          .listGroups(ListGroupsRequest.newBuilder().setUsage(true).build());
-    } catch (StatusRuntimeException e) {
-      if (e.getStatus().getCode() != Status.Code.PERMISSION_DENIED) {
-        throw e;
-      }
-      return ListGroupsReply.getDefaultInstance(); // Version 0.2.0 refuses this call from a node.
-    }
+    return peer.withDeadlineAfter(TIMEOUT)
+        .listGroups(ListGroupsRequest.newBuilder().setUsage(true).build());
   }
 
   private void addLocal(ListGroupsReply.Builder reply) {

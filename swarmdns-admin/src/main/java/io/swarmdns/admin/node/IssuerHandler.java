@@ -7,9 +7,7 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.IssuerStore;
 import io.swarmdns.admin.rpc.SettingsChanges;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.cluster.backup.keys.BackupSigners;
 import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.peer.identity.Certificates;
@@ -99,10 +97,6 @@ public record IssuerHandler(AdminContext context, IssuerStore store) {
   public IssuerStatus replace(Actor actor, ReplaceIssuerRequest request)
       throws InterruptedException {
     var settings = context.clusterSettings();
-    // At a second replacement, an older node would discard the key that encrypts the DNSSEC keys.
-    SettingsWriter.requireLevel(
-        settings,
-        settings.issuer().isEmpty() ? FeatureLevel.ISSUER_REPLACED : FeatureLevel.FORMER_ISSUERS);
     if (!store.hasKeys()) {
       throw Arguments.failedPrecondition(
           "node "

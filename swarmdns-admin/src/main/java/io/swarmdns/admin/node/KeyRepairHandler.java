@@ -10,7 +10,6 @@ import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.authority.dnssec.keys.ZoneKeys;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.problem.ProblemMessages;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.backup.keys.BackupSigners;
 import io.swarmdns.cluster.backup.keys.DnssecKeyEscrow;
@@ -176,7 +175,6 @@ public record KeyRepairHandler(AdminContext context, IssuerStore issuer) {
 
   private void useSigner(Actor actor, ClusterCa authority, ByteString fingerprint)
       throws InterruptedException {
-    context.requireLevel(FeatureLevel.FORMER_ISSUERS);
     var key =
         BackupSigners.find(authority.issuing(), fingerprint)
             .orElseThrow(() ->

@@ -5,11 +5,13 @@ import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.problem.ProblemMessages;
 import io.swarmdns.authority.problem.Remedy;
+import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.peer.identity.ClockSkew;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.NodeStatus;
 import io.swarmdns.proto.NodeStatus.Liveness;
 import io.swarmdns.proto.Phase;
+import io.swarmdns.proto.Role;
 import io.swarmdns.proto.SwarmStatus;
 import io.swarmdns.raft.log.LogHealth;
 import io.swarmdns.system.ShellCommand;
@@ -24,7 +26,9 @@ import java.util.stream.Collectors;
 record MemberWarnings(AdminContext context, SwarmStatus status, ClockSkew clocks) {
   Optional<Problem> ofClocks() {
     var skewed = String.join(", ", new TreeSet<>(clocks.skewedNodes().keySet()));
-    return clocks.warning().map(text -> ofNode(skewed, ProblemKind.CLOCK_SKEW, text, Remedy.NONE));
+    return clocks
+        .warning()
+        .map(text -> new Problem(ProblemKind.CLOCK_SKEW, text).about("node " + skewed));
   }
 
   /// Returns the problems that live nodes report about themselves.
@@ -46,8 +50,7 @@ record MemberWarnings(AdminContext context, SwarmStatus status, ClockSkew clocks
     var message =
         status.getAskedNode()
             + " knows of no leader, so it cannot accept changes; it still answers queries";
-    return Optional.of(
-        new Problem(ProblemKind.NO_LEADER, message, Remedy.sentence(leaderAdvice())));
+    return Optional.of(new Problem(ProblemKind.NO_LEADER, message, Remedy.of(leaderAdvice())));
   }
 
   private String leaderAdvice() {
@@ -87,7 +90,7 @@ record MemberWarnings(AdminContext context, SwarmStatus status, ClockSkew clocks
               ("%s has not been in sync with a leader for %s s, and %s of its zones have expired."
                       + " Queries for expired zones get SERVFAIL; the other zones are served until their SOA EXPIRE time has passed")
                   .formatted(node, status.getLeaderSilentSeconds(), status.getExpiredZones()),
-              Remedy.NONE));
+              Remedy.of(ProblemKind.NOT_IN_SYNC.remedy())));
     }
     if (context.state().upgradeNeeded()) {
       warnings.add(
@@ -96,7 +99,7 @@ record MemberWarnings(AdminContext context, SwarmStatus status, ClockSkew clocks
               ProblemKind.UPGRADE_NEEDED,
               node
                   + " has stopped replicating, because the log contains an entry from a newer version of SwarmDNS",
-              Remedy.clause("upgrade this node")));
+              Remedy.of("Upgrade this node")));
     }
     if (context.log().status().health() instanceof LogHealth.Removed) {
       warnings.add(
@@ -104,7 +107,7 @@ record MemberWarnings(AdminContext context, SwarmStatus status, ClockSkew clocks
               node,
               ProblemKind.REMOVED,
               node + " was removed from the cluster",
-              Remedy.clause("stop the node, or join it again with a new token")));
+              Remedy.of("Stop the node, or join it again with a new token")));
     }
     return warnings;
   }
@@ -130,27 +133,55 @@ record MemberWarnings(AdminContext context, SwarmStatus status, ClockSkew clocks
                 ProblemKind.DIVERGED,
                 "the zone data on %s differs from that on %s"
                     .formatted(name, status.getAskedNode()),
-                Remedy.clause(
-                    "the node that differs from the leader will fetch its zones again automatically")));
+                Remedy.of(
+                    "The node that differs from the leader will fetch its zones again automatically")));
       }
     }
     return warnings;
+  }
+
+  Optional<Problem> ofSockets() {
+    var settings = context.clusterSettings();
+    boolean hasOtherRoles =
+        settings.nodes().values().stream().anyMatch(node -> node.getRole() != Role.PRIMARY);
+    if (settings.isGuarded() || !hasOtherRoles) {
+      return Optional.empty();
+    }
+    var message =
+        "the admin sockets of witnesses and backup nodes give owner access to the cluster";
+    return Optional.of(new Problem(ProblemKind.OPEN_SOCKETS, message));
+  }
+
+  /// Names the nodes that keep the cluster at the floor.
+  Optional<Problem> ofFeatureLevel() {
+    var delaying =
+        status.getNodesList().stream()
+            .filter(node ->
+                node.getLiveness() == Liveness.SILENT
+                    || node.getMetadata().getFeatureLevel() < FeatureLevel.CURRENT)
+            .map(node -> node.getMetadata().getName())
+            .toList();
+    if (status.getFeatureLevel() != FeatureLevel.FLOOR || delaying.isEmpty()) {
+      return Optional.empty();
+    }
+    var message =
+        "the cluster stays at feature level %d until these nodes run the current version: %s"
+            .formatted(FeatureLevel.FLOOR, String.join(", ", delaying));
+    return Optional.of(new Problem(ProblemKind.UPGRADE_PENDING, message));
   }
 
   private List<Problem> ofLiveNode(NodeStatus node) {
     var warnings = new ArrayList<Problem>();
     var metadata = node.getMetadata();
     var name = metadata.getName();
-    // Older versions do not publish warnings through gossip.
-    if (metadata.getDiskFull() && metadata.getTroublesCount() == 0) {
-      var full =
+    if (metadata.getFeatureLevel() < FeatureLevel.FLOOR) {
+      warnings.add(
           ofNode(
               name,
-              ProblemKind.DISK_FULL,
-              "the disk of " + name + " is full, so the node cannot accept changes",
-              Remedy.clause("free disk space on that node"));
-      // Only a node's own report has the irregular code.
-      warnings.add(full.withReleasedCode(full.code()));
+              ProblemKind.UPGRADE_NEEDED,
+              "%s runs version %s, which cannot work together with the version of %s"
+                  .formatted(name, metadata.getVersion(), status.getAskedNode()),
+              Remedy.of("Stop ", name, ", and upgrade it")));
     }
     if (metadata.getNoBackupRoom()) {
       warnings.add(
@@ -158,7 +189,7 @@ record MemberWarnings(AdminContext context, SwarmStatus status, ClockSkew clocks
               name,
               ProblemKind.BACKUP_SPACE,
               name + " has no space for more backups",
-              Remedy.clause("free disk space on that node, or increase its backup.quota")));
+              Remedy.of("Free disk space on that node, or increase its backup.quota")));
     }
     if (metadata.getPhase() == Phase.INITIALIZE
         && node.getAppliedIndex() < status.getCommittedIndex()
@@ -168,7 +199,7 @@ record MemberWarnings(AdminContext context, SwarmStatus status, ClockSkew clocks
               name,
               ProblemKind.CATCHING_UP,
               name + " is catching up, and relays queries to other nodes in the meantime",
-              Remedy.sentence(
+              Remedy.of(
                   "If its LAG does not decrease, check the node's log and disk, and that the leader can reach its port ",
                   metadata.getLogPort())));
     }
@@ -180,7 +211,7 @@ record MemberWarnings(AdminContext context, SwarmStatus status, ClockSkew clocks
   /// follower and at least half of the nodes are unreachable.
   private Remedy unreachableRemedy(String name) {
     if (clocks.skewedNodes().containsKey(name)) {
-      return Remedy.afterColon("correct that node's clock");
+      return Remedy.of("Correct that node's clock");
     }
     long silent =
         status.getNodesList().stream()
@@ -192,10 +223,9 @@ record MemberWarnings(AdminContext context, SwarmStatus status, ClockSkew clocks
             || leader.equals(name)
             || !leader.equals(status.getAskedNode()) && 2 * silent >= status.getNodesCount();
     return mayBeCutOff
-        ? Remedy.afterColon(
-            "start the node, or repair the network between it and ", status.getAskedNode())
-        : Remedy.afterColon(
-            "start the node or repair the network; if the node is permanently lost, run ",
+        ? Remedy.of("Start the node, or repair the network between it and ", status.getAskedNode())
+        : Remedy.of(
+            "Start the node or repair the network; if the node is permanently lost, run ",
             ShellCommand.of("swarmctl node remove", name));
   }
 
@@ -222,7 +252,7 @@ record MemberWarnings(AdminContext context, SwarmStatus status, ClockSkew clocks
             ProblemKind.GEO_DATABASES,
             "the nodes use different geolocation databases, so they may steer a client differently: "
                 + databases,
-            Remedy.sentence("Install the same file for geo.database on all nodes")));
+            Remedy.of("Install the same file for geo.database on all nodes")));
   }
 
   private static Problem ofNode(String name, ProblemKind kind, String message, Remedy remedy) {

@@ -7,7 +7,6 @@ import io.swarmdns.admin.rpc.NodeRoleInterceptor;
 import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
 import io.swarmdns.admin.zone.GroupHandlers;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.EnrolledNode;
@@ -213,16 +212,10 @@ public record NodeHandler(
       return change;
     }
     var revocation = revocation(enrolment, seen.getKey().getName(), reason, clock);
-    if (seen.getNode().getRole() == Role.PRIMARY
-        && now.featureLevel() >= FeatureLevel.EXTERNAL_KEYS
-        && hasZoneKeys(now)) {
+    if (seen.getNode().getRole() == Role.PRIMARY && hasZoneKeys(now)) {
       revocation.getRevocationBuilder().setHadZoneKeys(true);
     }
-    revocation
-        .getRevocationBuilder()
-        .setAnsweredQueries(
-            seen.getNode().getRole() != Role.WITNESS
-                && now.featureLevel() >= FeatureLevel.ONE_LIFE_CYCLE);
+    revocation.getRevocationBuilder().setAnsweredQueries(seen.getNode().getRole() != Role.WITNESS);
     return change.addSet(revocation);
   }
 

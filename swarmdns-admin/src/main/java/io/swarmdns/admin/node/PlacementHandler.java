@@ -9,7 +9,6 @@ import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.GroupRoster;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.problem.Problem;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.peer.enrolment.BootstrapPlan;
 import io.swarmdns.proto.Done;
@@ -19,7 +18,6 @@ import io.swarmdns.proto.ListGroupsRequest;
 import io.swarmdns.proto.PlacedGroup;
 import io.swarmdns.proto.SetVotersRequest;
 import io.swarmdns.proto.SpreadZonesRequest;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -43,17 +41,10 @@ public record PlacementHandler(AdminContext context) {
                         policy
                             .setPlacedGroups(groups)
                             .setCopies(request.getKeepCopies() ? policy.getCopies() : copies)
-                            .setBalanced(now.featureLevel() >= FeatureLevel.BALANCED_PLACEMENT)));
+                            .setBalanced(true)));
     var settings = context.clusterSettings();
-    var advice = new ArrayList<String>();
-    if (groups > 0 || !settings.groups().isEmpty()) {
-      layoutWarning(settings).ifPresent(advice::add);
-    }
-    if (groups > 0 && !settings.isBalanced()) {
-      advice.add(
-          "the groups are not balanced yet; repeat this command once all nodes are upgraded");
-    }
-    return done.toBuilder().setAdvice(String.join("; ", advice)).build();
+    boolean hasGroups = groups > 0 || !settings.groups().isEmpty();
+    return done.toBuilder().setAdvice(hasGroups ? layoutWarning(settings).orElse("") : "").build();
   }
 
   /// Warns if the groups will depend on a single node once all moves have finished.
@@ -85,7 +76,6 @@ public record PlacementHandler(AdminContext context) {
               + file.get()
               + "; change that file, or the Helm value voters");
     }
-    context.requireLevel(FeatureLevel.PARTIAL_FAILURES);
     var done =
         context.changeIfNeeded(
             actor, now -> SettingsChanges.policy(now, policy -> policy.setWantedVoters(voters)));

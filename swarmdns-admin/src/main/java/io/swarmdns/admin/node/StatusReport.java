@@ -75,6 +75,7 @@ record StatusReport(
             .setQueries(context.nodeInfo().queries().getAsLong())
             .setLeader(leader)
             .setTerm(log.term())
+            .setFeatureLevel(settings.featureLevel())
             .setTimeMillis(context.clock().millis())
             .addAllGroupsWithoutLeader(
                 Stream.concat(
@@ -104,10 +105,8 @@ record StatusReport(
       }
     }
     var unreachable =
-        held.stream()
-            .map(GroupHandlers::group)
-            .filter(group -> group.cannotForward().getAsBoolean())
-            .map(GroupContext::number);
+        Stream.concat(Stream.of(0), settings.groups().keySet().stream())
+            .filter(this::cannotForward);
     status.addAllStalledGroups(
         Stream.concat(
                 unreachable,
@@ -128,6 +127,13 @@ record StatusReport(
       job.sinceLastSuccess().map(Duration::toMillis).ifPresent(info::setLastSuccessMillisAgo);
     }
     return status.build();
+  }
+
+  private boolean cannotForward(int group) {
+    return groupHandlers
+        .find(group)
+        .map(held -> held.group().cannotForward().getAsBoolean())
+        .orElseGet(() -> context.remoteGroups().isCutOffFrom(group));
   }
 
   /// Counts the zones of all placement groups. A zone that is moving to or from group 0 may be

@@ -1,6 +1,7 @@
 package io.swarmdns.admin.node;
 
 import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.proto.ClusterProblem;
 import io.swarmdns.proto.ClusterVerdict;
 import io.swarmdns.proto.NodeStatus;
@@ -24,7 +25,8 @@ public record StatusVerdict(SwarmStatus status) {
     NO_LEADER,
     LEADER_UNREACHABLE,
     LEADER_DISK_FULL,
-    LEADER_STALLED
+    LEADER_STALLED,
+    BELOW_FLOOR
   }
 
   ClusterVerdict toMessage() {
@@ -47,6 +49,9 @@ public record StatusVerdict(SwarmStatus status) {
     }
     if (isSilent(leader.get())) {
       return Optional.of(Obstacle.LEADER_UNREACHABLE);
+    }
+    if (status.getFeatureLevel() < FeatureLevel.FLOOR) {
+      return Optional.of(Obstacle.BELOW_FLOOR);
     }
     if (leader.get().getMetadata().getDiskFull()) {
       return Optional.of(Obstacle.LEADER_DISK_FULL);
@@ -143,6 +148,7 @@ public record StatusVerdict(SwarmStatus status) {
       case LEADER_UNREACHABLE -> notHere + "cannot reach " + leader;
       case LEADER_DISK_FULL -> nowhere + "the disk of " + leader + " is full";
       case LEADER_STALLED -> nowhere + leader + " cannot receive or commit changes";
+      case BELOW_FLOOR -> nowhere + "the cluster still has the feature level of an old version";
     };
   }
 

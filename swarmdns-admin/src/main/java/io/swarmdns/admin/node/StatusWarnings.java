@@ -47,6 +47,8 @@ record StatusWarnings(
     members.ofLeader().ifPresent(warnings::add);
     warnings.addAll(members.ofLocalNode());
     warnings.addAll(members.ofAllNodes());
+    members.ofSockets().ifPresent(warnings::add);
+    members.ofFeatureLevel().ifPresent(warnings::add);
     warnings.addAll(members.gossiped());
     warnings.addAll(new VoterWarnings(context, status, quorums).all());
     MemberWarnings.ofGeoDatabases(status).ifPresent(warnings::add);
@@ -86,7 +88,7 @@ record StatusWarnings(
     var codes = new HashSet<String>();
     var kept = new ArrayList<Problem>();
     for (var warning : warnings) {
-      if (codes.add(warning.releasedCode()) || kept.size() < COUNT_MAX) {
+      if (codes.add(warning.code()) || kept.size() < COUNT_MAX) {
         kept.add(warning);
       }
     }

@@ -74,7 +74,7 @@ record VoterWarnings(AdminContext context, SwarmStatus status, List<GroupQuorum>
           new Problem(
               ProblemKind.FEW_VOTERS,
               "the cluster has only " + count + " of the desired " + wanted + " voters",
-              Remedy.clause("add primary nodes or witnesses (swarmctl token create)")));
+              Remedy.of("Add primary nodes or witnesses (swarmctl token create)")));
     }
     if (count % 2 == 0) {
       warnings.add(
@@ -82,7 +82,7 @@ record VoterWarnings(AdminContext context, SwarmStatus status, List<GroupQuorum>
               ProblemKind.EVEN_VOTERS,
               "the cluster has %s voters, and an even number tolerates no more failures than %s"
                   .formatted(count, count - 1),
-              Remedy.clause("add a primary node or a witness")));
+              Remedy.of("Add a primary node or a witness")));
     }
     if (wanted > Settings.EMPTY.wantedVoters() && count >= wanted) {
       ofSmallGroups(GroupRoster.tooSmallFor(context.clusterSettings(), wanted), wanted)
@@ -101,7 +101,7 @@ record VoterWarnings(AdminContext context, SwarmStatus status, List<GroupQuorum>
         new Problem(
             ProblemKind.SMALL_GROUPS,
             "too few nodes for %d voters in %s".formatted(voters, describe(groups)),
-            Remedy.clause("add primary nodes or witnesses", copies)));
+            Remedy.of("Add primary nodes or witnesses", copies)));
   }
 
   private List<Problem> ofHandovers(List<NodeMetadata> voters) {
@@ -116,7 +116,7 @@ record VoterWarnings(AdminContext context, SwarmStatus status, List<GroupQuorum>
             new Problem(
                     ProblemKind.VOTE_HANDOVER,
                     "node " + name + " is still handing over its votes",
-                    Remedy.clause("wait before you scale down"))
+                    Remedy.of("Wait before you scale down"))
                 .about("node " + name))
         .toList();
   }
@@ -129,7 +129,7 @@ record VoterWarnings(AdminContext context, SwarmStatus status, List<GroupQuorum>
               ProblemKind.ONE_REGION,
               "all voters are in one region (%s), so no changes are possible if that region fails"
                   .formatted(regions.getFirst()),
-              Remedy.clause("add a primary node or a witness in another region")));
+              Remedy.of("Add a primary node or a witness in another region")));
     }
     var byGroup = new TreeMap<Integer, List<String>>();
     byGroup.put(0, voters.stream().map(NodeMetadata::getName).toList());
@@ -164,7 +164,7 @@ record VoterWarnings(AdminContext context, SwarmStatus status, List<GroupQuorum>
                 ProblemKind.REGION_MAJORITY,
                 "region %s has a majority of the voters of %s, so changes stop if that region fails"
                     .formatted(region, describe(groups)),
-                Remedy.clause("run primary nodes or witnesses in three regions")));
+                Remedy.of("Run primary nodes or witnesses in three regions")));
       }
     });
     return warnings;

@@ -2,7 +2,6 @@ package io.swarmdns.admin.node;
 
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.SettingsChanges;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.peer.enrolment.BootstrapPeer;
@@ -22,7 +21,6 @@ final class VotersFileJob {
 
   private final AdminContext context;
   private final BootstrapPlan plan;
-  private boolean hasReportedDelay;
 
   VotersFileJob(AdminContext context, BootstrapPlan plan) {
     this.context = context;
@@ -32,18 +30,7 @@ final class VotersFileJob {
   /// Must be called periodically on the leader.
   void poll() throws IOException, InterruptedException {
     var voters = plan.voters().stream().map(BootstrapPeer::id).toList();
-    var settings = context.clusterSettings();
-    if (change(settings, voters).isEmpty()) {
-      return;
-    }
-    if (settings.featureLevel() < FeatureLevel.PARTIAL_FAILURES) {
-      if (!hasReportedDelay && voters.size() != settings.wantedVoters()) {
-        hasReportedDelay = true;
-        LOG.warn(
-            "the number of voters changes to {} only after all nodes have been upgraded",
-            voters.size());
-      }
-    } else if (context.settings().tryChange("node " + context.node(), now -> change(now, voters))
+    if (context.settings().tryChange("node " + context.node(), now -> change(now, voters))
         instanceof SettingsWriter.Outcome.Failed(var _, var reason)) {
       TaskMonitor.failRun(LOG, "cannot change the number of voters, retrying: {}", reason);
     }

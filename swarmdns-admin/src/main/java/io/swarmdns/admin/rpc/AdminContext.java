@@ -6,7 +6,6 @@ import io.swarmdns.authority.dnssec.ZoneKeyGenerator;
 import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.notify.NotifyService;
 import io.swarmdns.authority.settings.GrantNumbers;
-import io.swarmdns.authority.settings.SettingKinds;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.submit.GroupContext;
@@ -124,11 +123,6 @@ public record AdminContext(
     return new StatisticsPeers(node, nodeInfo.statistics(), holderChannels.apply(0));
   }
 
-  /// See [SettingsWriter#requireLevel].
-  public void requireLevel(int featureLevel) {
-    SettingsWriter.requireLevel(clusterSettings(), featureLevel);
-  }
-
   /// Commits a change of the cluster's settings on behalf of the actor. Blocks.
   ///
   /// @param decide computes the change; runs again if the settings have changed concurrently
@@ -144,15 +138,7 @@ public record AdminContext(
     settings()
         .change(
             actor.author(),
-            now -> {
-              var change = decide.apply(now);
-              change.ifPresent(it ->
-                  it.getSetList()
-                      .forEach(setting ->
-                          SettingsWriter.requireLevel(
-                              now, SettingKinds.of(setting.getKey().getKind()).featureLevel())));
-              return change.map(it -> GrantNumbers.recording(now, it));
-            });
+            now -> decide.apply(now).map(change -> GrantNumbers.recording(now, change)));
     return Done.getDefaultInstance();
   }
 }

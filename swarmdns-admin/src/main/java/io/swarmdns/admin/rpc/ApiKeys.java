@@ -3,7 +3,6 @@ package io.swarmdns.admin.rpc;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.acl.ApiKeyScope;
 import io.swarmdns.authority.leader.NodePermissions;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.settings.SettingsLookup;
 import io.swarmdns.authority.submit.SettingsWriter;
@@ -104,7 +103,6 @@ public record ApiKeys(SettingsWriter settings, SecureRandom random, NodeClock cl
             .setExpiresMillis(wanted.getExpiresMillis())
             .setCreatedBy(actor.author());
     if (key.getManageCluster()) {
-      SettingsWriter.requireLevel(settings.state().settings(), FeatureLevel.ONE_LIFE_CYCLE);
       requireClusterManager(settings.state().settings());
     }
     if (isExpiredOrRevoked(key.build())) {
@@ -212,8 +210,6 @@ public record ApiKeys(SettingsWriter settings, SecureRandom random, NodeClock cl
     settings.change(
         isInvitation ? key.getInvitedBy() : key.getCreatedBy(),
         now -> {
-          SettingsWriter.requireLevel(now, FeatureLevel.HTTP);
-          Arguments.requireSupportedScope(now, key.getZonesList(), key.getIncludePrivate());
           if (now.get(Kind.API_KEY, key.getName()).isPresent()) {
             throw Arguments.alreadyExists(
                 "API key "

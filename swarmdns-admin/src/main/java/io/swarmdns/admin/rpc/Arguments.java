@@ -5,10 +5,8 @@ import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.edit.ChangesetParser;
 import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.settings.DefaultSigning;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.IgnorePatterns;
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.peer.identity.NodeName;
 import io.swarmdns.proto.ImportHeader;
@@ -129,14 +127,6 @@ public final class Arguments {
       return NodeName.check(text);
     } catch (IllegalArgumentException e) {
       throw invalid(String.valueOf(e.getMessage()));
-    }
-  }
-
-  /// Rejects the scope of a new credential while some node would not understand it.
-  public static void requireSupportedScope(
-      Settings now, List<String> zones, boolean includesPrivate) {
-    if (includesPrivate || zones.stream().anyMatch(text -> !zone(text).isInDefaultView())) {
-      SettingsWriter.requireLevel(now, FeatureLevel.VIEWS);
     }
   }
 

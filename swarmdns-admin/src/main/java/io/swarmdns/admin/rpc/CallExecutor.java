@@ -5,17 +5,11 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.dnssec.keys.UnreadableKeysException;
-import io.swarmdns.authority.settings.FeatureLevel;
-import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.authority.submit.FeatureLevelTooLow;
 import io.swarmdns.peer.channel.ResponseStream;
-import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,34 +42,9 @@ public final class CallExecutor {
     void run() throws Exception;
   }
 
-  /// Runs the work and responds with its result. If the work fails because the cluster's feature
-  /// level is too low, the work is retried once the cluster has reached the required level.
-  <T> void respond(ResponseStream<T> responses, FeatureLevelWait levels, Callable<T> work) {
-    run(responses, () -> responses.complete(callAtLevel(levels, work)));
-  }
-
-  private <T> T callAtLevel(FeatureLevelWait levels, Callable<T> work) throws Exception {
-    while (true) {
-      try {
-        return work.call();
-      } catch (FeatureLevelTooLow e) {
-        if (!awaitWithoutPermit(levels, e.required())) {
-          throw e;
-        }
-      }
-    }
-  }
-
-  /// Releases the permit while waiting for the feature level, so that waiting calls do not delay
-  /// other calls, such as `status`.
-  private boolean awaitWithoutPermit(FeatureLevelWait levels, int level)
-      throws InterruptedException {
-    runPermits.release();
-    try {
-      return levels.await(level);
-    } finally {
-      runPermits.acquireUninterruptibly();
-    }
+  /// Runs the work and responds with its result.
+  <T> void respond(ResponseStream<T> responses, Callable<T> work) {
+    run(responses, () -> responses.complete(work.call()));
   }
 
   /// Runs the work in the gRPC context of the current call. An exception ends the call.
@@ -129,48 +98,5 @@ public final class CallExecutor {
             "internal error on this node; see the node's log for details");
       }
     };
-  }
-
-  /// Lets a call wait until the cluster has reached a feature level. The leader raises the level
-  /// shortly after the cluster is founded or its last node is upgraded.
-  record FeatureLevelWait(Supplier<Settings> settings, NodeTable nodes) {
-    /// The timeout for calls without a deadline, such as those from the HTTP API.
-    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
-
-    /// The wait ends this long before the call's deadline, so that the client receives the actual
-    /// error instead of a timeout.
-    private static final Duration REPLY_MARGIN = Duration.ofSeconds(1);
-
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
-
-    /// Waits for the feature level until shortly before the current call's deadline. Returns at
-    /// once if a live node is too old to support the level.
-    ///
-    /// @return whether the cluster has reached the level
-    boolean await(int level) throws InterruptedException {
-      var call = Context.current();
-      var deadline = call.getDeadline();
-      long timeoutNanos =
-          deadline == null
-              ? DEFAULT_TIMEOUT.toNanos()
-              : deadline.timeRemaining(TimeUnit.NANOSECONDS) - REPLY_MARGIN.toNanos();
-      long startNanos = System.nanoTime();
-      while (settings.get().featureLevel() < level) {
-        if (hasOlderNode(level)
-            || call.isCancelled()
-            || System.nanoTime() - startNanos >= timeoutNanos) {
-          return false;
-        }
-        Thread.sleep(POLL_INTERVAL);
-      }
-      return true;
-    }
-
-    private boolean hasOlderNode(int level) {
-      return settings.get().nodes().keySet().stream()
-          .flatMap(node -> nodes.of(node).stream())
-          .anyMatch(
-              node -> node.alive() && FeatureLevel.of(node.metadata().getFeatureLevel()) < level);
-    }
   }
 }

@@ -1,8 +1,6 @@
 package io.swarmdns.admin.rpc;
 
 import io.swarmdns.authority.acl.ApiKeyScope;
-import io.swarmdns.authority.settings.FeatureLevel;
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.ApiKey;
@@ -43,7 +41,6 @@ record Invitations(ApiKeys keys) {
       throw Arguments.invalid(
           "an invitation can be restricted to zones, but not to names or types");
     }
-    SettingsWriter.requireLevel(keys.settings().state().settings(), FeatureLevel.ACCESS_OPTIONS);
     // The suffix prevents an invited person from passing as an administrator in zone histories.
     link.setCreatedBy(wanted.getName() + " (invited)")
         .setInvitedBy(inviter.author())

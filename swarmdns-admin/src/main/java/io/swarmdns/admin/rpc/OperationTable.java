@@ -56,19 +56,15 @@ public final class OperationTable {
     streamingCalls = new CallExecutor(context.workers(), CallExecutor.CONCURRENT_MAX, 0);
   }
 
-  /// Adds an operation that runs in the main pool. If the handler fails because the cluster's
-  /// feature level is too low, the handler is retried once the cluster has reached the required
-  /// level.
+  /// Adds an operation that runs in the main pool.
   public <Q, R> AdminOperation<Q, R> unary(
       MethodDescriptor<Q, R> method, Permission permission, UnaryHandler<Q, R> handler) {
-    var levels = new CallExecutor.FeatureLevelWait(context::clusterSettings, context.nodes());
     return addSingleRequest(
         method,
         permission,
         (request, responses) ->
             calls.respond(
                 responses,
-                levels,
                 () -> {
                   try (var _ = ReplyBudgetInterceptor.retainCurrent()) {
                     return handler.handle(admit(method, request), request);

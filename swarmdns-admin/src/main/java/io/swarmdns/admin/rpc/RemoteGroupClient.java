@@ -2,6 +2,8 @@ package io.swarmdns.admin.rpc;
 
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
+import io.grpc.ConnectivityState;
+import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.MetadataUtils;
@@ -46,6 +48,16 @@ public record RemoteGroupClient(
                 .map(node -> ClientInterceptors.intercept(node, headers))
                 .toList())
         .orElse(List.of());
+  }
+
+  /// Whether the last attempts to connect to the group's live nodes have all failed.
+  public boolean isCutOffFrom(int group) {
+    var holders = nodes.apply(group);
+    return !holders.isEmpty()
+        && holders.stream()
+            .allMatch(holder ->
+                holder instanceof ManagedChannel channel
+                    && channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE);
   }
 
   /// Tries the group's nodes in turn, and returns the first reply. Blocks.

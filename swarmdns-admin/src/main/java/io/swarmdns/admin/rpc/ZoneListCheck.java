@@ -1,8 +1,6 @@
 package io.swarmdns.admin.rpc;
 
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
@@ -18,7 +16,6 @@ public final class ZoneListCheck {
     for (var text : zones) {
       var zone = ZoneId.parse(text);
       if (!zone.isInDefaultView()) {
-        SettingsWriter.requireLevel(now, FeatureLevel.VIEWS);
         Arguments.existing(now, Kind.VIEW, zone.view(), "view", "view list");
       }
     }

@@ -77,7 +77,7 @@ final class DrainEffects {
                         known.label(),
                         areAllDrained ? "drained or forced down" : "down",
                         String.join(", ", rule.pools())),
-                Remedy.clause("end a drain, or add a standby pool")));
+                Remedy.of("End a drain, or add a standby pool")));
       }
     }
     return Optional.empty();
@@ -105,8 +105,8 @@ final class DrainEffects {
                 ProblemKind.DRAIN_BYPASSED,
                 "pool %s serves %s, although pool %s is drained"
                     .formatted(pool.name(), String.join(" ", hosts), drainedPools.get(first)),
-                Remedy.clause(
-                    "to take these servers out of every pool and LUA record, run: ",
+                Remedy.of(
+                    "To take these servers out of every pool and LUA record, run: ",
                     ShellCommand.of("swarmctl pool drain")
                         .withAll(hosts)
                         .with("--reason", "TEXT"))));

@@ -5,7 +5,6 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.settings.DrainSettings;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.settings.SourcePlans;
 import io.swarmdns.authority.settings.SteeringSettings;
@@ -24,7 +23,6 @@ import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.steer.AddressGuard;
 import io.swarmdns.zone.steer.HealthCheck.Reach;
 import io.swarmdns.zone.steer.Pool;
-import io.swarmdns.zone.steer.PoolDetails;
 import io.swarmdns.zone.steer.SteeringPlan;
 import io.swarmdns.zone.steer.Target;
 import io.swarmdns.zone.text.RecordTypes;
@@ -98,9 +96,6 @@ public final class SteeringChange {
     }
     if (value.getRestricted() && spec.hasCheck()) {
       requirePublic(key, pool);
-    }
-    if (!pool.details().equals(PoolDetails.NONE)) {
-      uses.context().requireLevel(FeatureLevel.DRAINS);
     }
     reply.addAllWarnings(SteeringWarnings.of(pool, uses.context().checkGuard()));
     var known =

@@ -6,7 +6,6 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.SteeringSettings;
 import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.proto.ApplySteeringReply;
@@ -162,7 +161,6 @@ public record SteeringHandler(AdminContext context, SteeringUsesHandler uses) {
   public ApplySteeringReply apply(Actor actor, ApplySteeringRequest request)
       throws InterruptedException {
     if (request.getDryRun()) {
-      context.requireLevel(FeatureLevel.STEERING);
       return new SteeringChange(actor, context.clusterSettings(), uses, request).reply();
     }
     return commit(actor, _ -> request.toBuilder());
@@ -171,7 +169,6 @@ public record SteeringHandler(AdminContext context, SteeringUsesHandler uses) {
   private ApplySteeringReply commit(
       Actor actor, Function<SteeringSettings, ApplySteeringRequest.Builder> request)
       throws InterruptedException {
-    context.requireLevel(FeatureLevel.STEERING);
     var reply = new AtomicReference<>(ApplySteeringReply.getDefaultInstance());
     context.changeIfNeeded(
         actor,

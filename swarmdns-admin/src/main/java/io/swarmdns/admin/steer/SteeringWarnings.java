@@ -68,7 +68,7 @@ public record SteeringWarnings(AdminContext context) {
     }
     if (ofZones > ZONE_DRAINS_LISTED_MAX) {
       var more = "there are " + (ofZones - ZONE_DRAINS_LISTED_MAX) + " more drains in zones";
-      problems.add(new Problem(ProblemKind.DRAIN, more, Remedy.clause("see swarmctl pool list")));
+      problems.add(new Problem(ProblemKind.DRAIN, more, Remedy.of("See swarmctl pool list")));
     }
     return problems.stream();
   }
@@ -81,12 +81,12 @@ public record SteeringWarnings(AdminContext context) {
             ProblemKind.DRAIN,
             DrainSettings.describe(drain)
                 + (isOverdue ? ", which is overdue without a leader" : ""),
-            Remedy.clause("to end that, run: ", DrainSettings.undrainCommand(drain)));
+            Remedy.of("To end that, run: ", DrainSettings.undrainCommand(drain)));
     return drain.getZone().isEmpty() ? problem : problem.inZone(ZoneId.parse(drain.getZone()));
   }
 
   private static Stream<Problem> firstMessages(ProblemKind kind, Stream<String> messages) {
-    return first(kind, messages.map(message -> new Problem(kind, message, Remedy.NONE)));
+    return first(kind, messages.map(message -> new Problem(kind, message)));
   }
 
   private static Stream<Problem> first(ProblemKind kind, Stream<Problem> problems) {
@@ -95,8 +95,7 @@ public record SteeringWarnings(AdminContext context) {
       return all.stream();
     }
     var more = "there are " + (all.size() - LISTED_MAX) + " more warnings of this kind";
-    return Stream.concat(
-        all.stream().limit(LISTED_MAX), Stream.of(new Problem(kind, more, Remedy.NONE)));
+    return Stream.concat(all.stream().limit(LISTED_MAX), Stream.of(new Problem(kind, more)));
   }
 
   private Stream<Problem> forced() {
@@ -113,7 +112,7 @@ public record SteeringWarnings(AdminContext context) {
                                     target.getAddress(),
                                     SteeringSettings.describe(pool.getKey()),
                                     target.getState().name().toLowerCase(Locale.ROOT)),
-                            Remedy.clause("see swarmctl pool force --help"))));
+                            Remedy.of("See swarmctl pool force --help"))));
   }
 
   /// Host names are resolved only when they are checked, so only refused addresses are found.

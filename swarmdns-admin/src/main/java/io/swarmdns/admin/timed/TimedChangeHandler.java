@@ -7,7 +7,6 @@ import io.swarmdns.admin.zone.GroupHandlerRegistry;
 import io.swarmdns.admin.zone.GroupHandlers;
 import io.swarmdns.admin.zone.edit.EditReplies;
 import io.swarmdns.authority.edit.EditOutcome;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.Submissions;
 import io.swarmdns.authority.timed.TimedChangeRefused;
@@ -42,7 +41,6 @@ public record TimedChangeHandler(AdminContext context, GroupHandlerRegistry grou
   public void plan(Actor actor, TimedEditRequest request, ResponseStream<PlanPiece> responses)
       throws InterruptedException {
     try {
-      requireLevel();
       new TimedEdit(context, groups.current(), actor, request).sendPlan(responses);
     } catch (TimedChangeRefused e) {
       responses.complete(PlanPiece.newBuilder().setRefused(e.refused()).build());
@@ -87,7 +85,6 @@ public record TimedChangeHandler(AdminContext context, GroupHandlerRegistry grou
   public void planEnd(
       Actor actor, EndTimedChangeRequest request, ResponseStream<PlanPiece> responses)
       throws InterruptedException {
-    requireLevel();
     var handlers = groups.current();
     try {
       var edit =
@@ -103,10 +100,6 @@ public record TimedChangeHandler(AdminContext context, GroupHandlerRegistry grou
     }
   }
 
-  private void requireLevel() {
-    context.requireLevel(FeatureLevel.TIMED_CHANGES);
-  }
-
   /// @param onRepetition runs before the outcome is sent, if the request was committed earlier
   private void run(
       EditRequest request,
@@ -114,7 +107,6 @@ public record TimedChangeHandler(AdminContext context, GroupHandlerRegistry grou
       Attempt attempt,
       Consumer<GroupContext> onRepetition)
       throws InterruptedException {
-    requireLevel();
     try {
       var handlers = groups.current();
       var outcome = commit(handlers, request, responses, attempt);

@@ -11,7 +11,6 @@ import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
 import io.swarmdns.admin.rpc.ReplyBudget;
 import io.swarmdns.admin.rpc.ZoneNotFound;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.peer.channel.ResponseStream;
@@ -100,9 +99,6 @@ public record TimedChangeListHandler(
   private List<TimedChangeInfo> inGroup(
       Actor actor, int number, ListTimedChangesRequest request, ReplyBudget.Reservation memory)
       throws InterruptedException {
-    if (context.clusterSettings().featureLevel() < FeatureLevel.TIMED_CHANGES) {
-      return List.of(); // The holders may not know this call.
-    }
     var handlers = groups.find(number);
     if (handlers.isPresent() || ForwardedCallInterceptor.group().isPresent()) {
       return inHeldGroup(actor, handlers.orElseGet(groups::current).group(), request, memory);

@@ -5,7 +5,6 @@ import io.swarmdns.admin.lookup.StoredNames;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.ReplyBudget;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.PlannedZones;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.timed.TimedChange;
@@ -34,9 +33,7 @@ public record TimedChangeLookup(AdminContext context) {
   public void requireNone(ZoneId zone) {
     var cluster = context.clusterSettings();
     var number = context.locator().groupOf(zone);
-    if (number.isEmpty()
-        || cluster.featureLevel() < FeatureLevel.TIMED_CHANGES
-        || cluster.primarySource(zone).isPresent()) {
+    if (number.isEmpty() || cluster.primarySource(zone).isPresent()) {
       return;
     }
     var request = ListTimedChangesRequest.newBuilder().setOrigin(zone.toString()).build();

@@ -6,9 +6,7 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.admin.rpc.ZoneListCheck;
 import io.swarmdns.authority.acl.ZoneSelection;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZonePrivacy;
 import io.swarmdns.proto.CatalogInfo;
 import io.swarmdns.proto.CatalogTemplateSetting;
@@ -41,7 +39,6 @@ public record CatalogHandler(AdminContext context, PrimaryServerHandler primarie
   public Done follow(Actor actor, FollowCatalogRequest request) throws InterruptedException {
     var source = request.getSource();
     var zone = actor.requireZone(source.getOrigin());
-    context.requireLevel(FeatureLevel.TRANSFERS);
     requireAbsent(Kind.OFFERED_CATALOG, zone, "this cluster already produces the catalog");
     boolean hasPrimaries = context.clusterSettings().primarySource(zone).isPresent();
     if (source.getAddressesCount() > 0) {
@@ -81,17 +78,12 @@ public record CatalogHandler(AdminContext context, PrimaryServerHandler primarie
 
   /// Validates a produced catalog, and returns the change that stores it.
   public SettingsChange.Builder offering(Settings now, ZoneId id, OfferCatalogRequest request) {
-    context.requireLevel(FeatureLevel.TRANSFERS);
     requireAbsent(
         Kind.FOLLOWED_CATALOG,
         id,
         "this cluster already consumes the catalog from a primary server");
     if (request.getByMetadata()) {
-      context.requireLevel(FeatureLevel.ACCESS_OPTIONS);
       requireConvertible(id, request);
-    }
-    if (request.getIncludePrivate()) {
-      context.requireLevel(FeatureLevel.VIEWS);
     }
     ZoneListCheck.requireViews(now, List.of(id.toString()));
     var offered =
@@ -114,9 +106,7 @@ public record CatalogHandler(AdminContext context, PrimaryServerHandler primarie
       Settings now, ZoneId id, OfferedCatalog.Builder offered) {
     var change = SettingsChange.newBuilder();
     if (!ZoneSelection.listsPrivateZones(now, offered.build())) {
-      offered.setListedPrivate(
-          ZoneSelection.listsPrivateZones(now, id)
-              && now.featureLevel() >= FeatureLevel.ONE_LIFE_CYCLE);
+      offered.setListedPrivate(ZoneSelection.listsPrivateZones(now, id));
     } else if (now.isPrivate(id) && context.locator().groupOf(id).isEmpty()) {
       // The mark of a released predecessor would deny the consumers' SOA queries.
       change.addRemove(ZonePrivacy.setting(id).getKey());
@@ -205,7 +195,6 @@ public record CatalogHandler(AdminContext context, PrimaryServerHandler primarie
   /// Sets or deletes a template, which specifies the primary servers or the DNSSEC policy for the
   /// member zones of one catalog group.
   public Done setTemplate(Actor actor, CatalogTemplateSetting request) throws InterruptedException {
-    context.requireLevel(FeatureLevel.TRANSFERS);
     var name = request.getName();
     var key = templateKey(name);
     if (request.hasTemplate()) {
@@ -236,11 +225,7 @@ public record CatalogHandler(AdminContext context, PrimaryServerHandler primarie
   /// Validates a template, and returns its setting.
   public Setting.Builder template(Settings now, CatalogTemplateSetting request) {
     var template = request.getTemplate().toBuilder();
-    if (template.getValidateDnssec()) {
-      SettingsWriter.requireLevel(now, FeatureLevel.GUARDS);
-    }
     if (!template.getSigningPolicy().isEmpty()) {
-      SettingsWriter.requireLevel(now, FeatureLevel.DEFAULT_SIGNING);
       Arguments.requireSigningPolicy(now, template.getSigningPolicy());
     }
     if (template.getAddressesCount() > 0) {

@@ -11,7 +11,6 @@ import io.swarmdns.admin.timed.TimedChangeLookup;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.edit.ZoneCreationChecks;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Guard;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
@@ -56,7 +55,7 @@ public record PrimaryServerHandler(AdminContext context) {
     }
     if (request.getMustBeNew()) {
       var lifetimes = new ZoneLifetimes(context.rootGroup(), context.settings());
-      var refused = lifetimes.prepareCreation(actor.author(), zone);
+      var refused = lifetimes.reconcile(actor.author(), zone);
       if (refused.isPresent()) {
         throw SettingsWriter.failure(refused.get());
       }
@@ -72,9 +71,6 @@ public record PrimaryServerHandler(AdminContext context) {
   private void checkCreation(ZoneId zone, FollowPrimariesRequest request) {
     if (request.getPrivate() && !request.getMustBeNew()) {
       throw Arguments.invalid("the field 'private' applies only to a new zone");
-    }
-    if (request.getPrivate()) {
-      context.requireLevel(FeatureLevel.VIEWS);
     }
     var refused = ZoneCreationChecks.viewRejection(context.clusterSettings(), zone);
     if (refused.isPresent()) {
@@ -103,7 +99,6 @@ public record PrimaryServerHandler(AdminContext context) {
     return context.change(
         actor,
         now -> {
-          SettingsWriter.requireLevel(now, FeatureLevel.HTTP);
           var change = SettingsChange.newBuilder();
           return request.getRemove() ? change.addRemove(setting.getKey()) : change.addSet(setting);
         });
@@ -149,11 +144,7 @@ public record PrimaryServerHandler(AdminContext context) {
             .setKey(key(now, request.getKey()))
             .setZonemd(request.getZonemd())
             .setValidateDnssec(request.getValidateDnssec());
-    if (request.getValidateDnssec()) {
-      context.requireLevel(FeatureLevel.GUARDS);
-    }
     for (var name : request.getUpdateKeysList()) {
-      context.requireLevel(FeatureLevel.ONE_LIFE_CYCLE);
       source.addUpdateKeys(
           name.equals(UpdateTarget.ALL_KEYS) || name.equals(UpdateTarget.UNSIGNED)
               ? name
@@ -216,7 +207,6 @@ public record PrimaryServerHandler(AdminContext context) {
 
   private SettingsChange.Builder followChange(
       Settings now, ZoneId zone, PrimarySource.Builder source, boolean mustBeNew) {
-    SettingsWriter.requireLevel(now, FeatureLevel.TRANSFERS);
     if (context.state().isOfferedCatalog(zone)) {
       throw Arguments.failedPrecondition(
           "the zone is a catalog that this cluster produces;"
@@ -269,7 +259,6 @@ public record PrimaryServerHandler(AdminContext context) {
             if (guard != Guard.MASS_DELETION) {
               throw Arguments.invalid("only the guard mass-deletion applies to transfers");
             }
-            context.requireLevel(FeatureLevel.GUARDS);
             next.setOverridden(asked);
           }
           return change(now, zone, request.getWhole() ? next.setGiven(asked) : next);

@@ -14,9 +14,7 @@ import io.swarmdns.authority.notify.NotifyAction;
 import io.swarmdns.authority.notify.NotifyOptions;
 import io.swarmdns.authority.notify.NotifySet;
 import io.swarmdns.authority.notify.SecondaryReply;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.tsig.TsigSharedKey;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.RemoveSecondaryRequest;
@@ -154,11 +152,6 @@ public record SecondaryServerHandler(AdminContext context, GroupHandlerRegistry 
 
   public static Optional<SettingsChange.Builder> addChange(Settings now, Setting added) {
     var secondary = added.getSecondary();
-    SettingsWriter.requireLevel(
-        now,
-        secondary.getKeyOverridesCount() == 0 && !secondary.getIncludePrivate()
-            ? FeatureLevel.TRANSFERS
-            : FeatureLevel.ACCESS_OPTIONS);
     ZoneListCheck.requireViews(now, secondary.getZonesList());
     requireZoneLimit(Math.max(secondary.getZonesCount(), secondary.getKeyOverridesCount()));
     for (var key : NotifyOptions.keys(secondary).toList()) {

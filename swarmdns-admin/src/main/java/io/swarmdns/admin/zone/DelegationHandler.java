@@ -13,7 +13,6 @@ import io.swarmdns.authority.delegation.ParentUpdate;
 import io.swarmdns.authority.dnssec.ParentZones;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.settings.DelegationSettings;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.authority.submit.GroupContext;
@@ -71,7 +70,6 @@ public record DelegationHandler(AdminContext context) {
   }
 
   public DelegationReply change(Actor actor, DelegationChange request) throws InterruptedException {
-    context.requireLevel(FeatureLevel.DELEGATIONS);
     var child = actor.requireZone(request.getOrigin());
     if (request.hasPlannedPrivate() && !(request.getDryRun() && request.getDelegate())) {
       throw Arguments.invalid("the field 'planned_private' requires 'dry_run' and 'delegate'");

@@ -19,10 +19,8 @@ import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.admin.rpc.ZoneNotFound;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.dnssec.CdsMetadata;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.MetadataEntries;
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.MetadataChange;
@@ -36,7 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /// Changes zone metadata, which clients of the PowerDNS API store for each zone. Blocks.
 public record MetadataHandler(AdminContext context) {
@@ -49,7 +46,6 @@ public record MetadataHandler(AdminContext context) {
     return context.changeIfNeeded(
         actor,
         now -> {
-          SettingsWriter.requireLevel(now, FeatureLevel.HTTP);
           var before = MetadataEntries.of(now, zone.toString());
           var after = applyChange(now, request.getWhole() ? Map.of() : before.all(), request);
           if (after.equals(before.all())) {
@@ -113,11 +109,6 @@ public record MetadataHandler(AdminContext context) {
     if (MetadataEntries.setting(zone, after.all()).getSerializedSize() > BYTES_MAX) {
       throw Arguments.invalid("the zone's metadata exceeds the limit of 16 KiB");
     }
-    if (after.values(TRANSFER_NETWORKS).contains(AUTO_NS)
-        || Stream.of(UPDATE_NETWORKS, UPDATE_KEYS, ALSO_NOTIFY, CATALOG)
-            .anyMatch(kind -> !after.values(kind).isEmpty())) {
-      SettingsWriter.requireLevel(now, FeatureLevel.ACCESS_OPTIONS);
-    }
     if (after.values(ALSO_NOTIFY).size() > ALSO_NOTIFY_MAX) {
       throw Arguments.invalid(
           "a zone can have at most "
@@ -180,10 +171,7 @@ public record MetadataHandler(AdminContext context) {
 
   private static String key(Settings now, String value) {
     var name = Arguments.tsigKey(now, value).getKey().getName();
-    // Older nodes compare the stored text with the key's absolute name.
-    boolean keepsSpelling =
-        now.featureLevel() >= FeatureLevel.ACCESS_OPTIONS
-            && (name.equalsIgnoreCase(value) || name.equalsIgnoreCase(value + "."));
+    boolean keepsSpelling = name.equalsIgnoreCase(value) || name.equalsIgnoreCase(value + ".");
     return keepsSpelling ? value : name;
   }
 

@@ -15,7 +15,6 @@ import io.swarmdns.authority.notify.NotifyAction;
 import io.swarmdns.authority.notify.SecondaryReply;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.settings.DelegationSettings;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZonePrivacy;
@@ -34,7 +33,6 @@ public record PrivacyHandler(AdminContext context, GroupHandlerRegistry groups) 
   private static final long LIVE_TIMEOUT_MILLIS = 3_000;
 
   public ZonePrivacyReply set(Actor actor, ZonePrivacyRequest request) throws InterruptedException {
-    context.requireLevel(FeatureLevel.VIEWS);
     var reply = ZonePrivacyReply.newBuilder();
     if (request.getCheckOnly()) {
       return request.getOrigin().isEmpty()

@@ -6,7 +6,7 @@ import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.jobs.JobScheduler.KeyedJob;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
-import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.Feature;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.submit.GroupContext;
@@ -114,7 +114,7 @@ public final class ZoneMoveJob implements GroupEvents.Listener {
   /// Whether every leader performs moves. Otherwise the node that has begun a move performs it, and
   /// the job takes over only after the move has stalled.
   boolean isResponsible() {
-    return context.clusterSettings().featureLevel() >= FeatureLevel.DRIVEN_MOVES;
+    return context.clusterSettings().supports(Feature.DRIVEN_MOVES);
   }
 
   private Duration run(ZoneId zone) throws InterruptedException {

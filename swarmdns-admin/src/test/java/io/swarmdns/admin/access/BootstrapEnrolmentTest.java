@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.admin.TestNode;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.peer.enrolment.BootstrapPeer;
@@ -127,11 +126,6 @@ class BootstrapEnrolmentTest {
 
   @Test
   void underAnOrchestratorOnlyFoundersAreEnrolledWithAVote() throws Exception {
-    node.set(
-        Setting.newBuilder()
-            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))
-            .setFeatureLevel(FeatureLevel.CURRENT)
-            .build());
     var peers = List.of(BootstrapPeer.parse("founder", 1), BootstrapPeer.parse("extra", 1));
     var plan =
         new BootstrapPlan(peers, peers.subList(0, 1), directory, true, Optional.of(directory));

@@ -2,12 +2,9 @@ package io.swarmdns.admin.model;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import io.grpc.StatusRuntimeException;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.BatchRequest;
 import io.swarmdns.proto.EndSigningRequest;
@@ -16,11 +13,9 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.proto.SignedZone;
-import io.swarmdns.proto.ZoneDefaults;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -30,18 +25,6 @@ class DefaultSigningTest extends SettingsFilesFixture {
   private static final String NS = " --ns ns.example.net";
   private static final String DNSKEY =
       "@ DNSKEY 257 3 15 l02Woi0iS8Aa25FQkUd9RMzZHJpBoRQwAQEX1SxZJA4=";
-
-  /// swarmctl checks the nodes' versions before it sends the new options.
-  @BeforeEach
-  void announceCurrentLevel() {
-    announce(FeatureLevel.CURRENT);
-  }
-
-  private void announce(int level) {
-    for (var name : ModelCluster.NODES) {
-      cluster.node(name).node.updateMetadata(name, it -> it.setFeatureLevel(level));
-    }
-  }
 
   private void signByDefault() throws Exception {
     ctl(0, "dnssec policy strong --algorithm ed25519");
@@ -294,33 +277,6 @@ class DefaultSigningTest extends SettingsFilesFixture {
     ctl(0, "zone defaults --no-sign");
     ctl(0, "dnssec policy strong --remove");
     ctl(0, "zone create n.test");
-    assertUnsigned("n.test");
-  }
-
-  @Test
-  void nothingIsStoredBelowTheFeatureLevel() throws Exception {
-    int level = FeatureLevel.DEFAULT_SIGNING - 1;
-    var node = cluster.holder().node;
-    node.set(
-        ModelCluster.parse(Setting.class, "key {kind: FEATURE_LEVEL} feature_level: " + level));
-    announce(level);
-    long entries = cluster.entryCount();
-    assertMentions(ctl(3, "zone defaults --sign"), "upgrade all nodes");
-    assertMentions(ctl(3, "catalog template t --policy default"), "upgrade all nodes");
-    var defaults = ZoneDefaults.newBuilder().setSign(true).build();
-    var refusal =
-        assertThrows(StatusRuntimeException.class, () -> node.admin().setZoneDefaults(defaults));
-    assertMentions(refusal.toString(), "not every node");
-    settings("zone-defaults: {sign: true}");
-    assertApplyRefused("not every node");
-    settings("catalog-templates: [{name: t, signing-policy: default}]");
-    assertApplyRefused("not every node");
-    assertEquals(entries, cluster.entryCount());
-
-    settings("zone-defaults: {sign: false, ns: ns.example.net}");
-    apply(0);
-    assertFalse(cluster.settings().zoneDefaults().hasSign());
-    ctl(0, "zone create n.test --no-sign");
     assertUnsigned("n.test");
   }
 }

@@ -113,9 +113,7 @@ public final class AliasJob implements GroupEvents.Listener {
 
   private void onSetting(SettingKey key) {
 
-    if (key.getKind() == Kind.FEATURE_LEVEL) {
-      groupsChanged();
-    } else if (key.getKind() == Kind.VIEW) {
+    if (key.getKind() == Kind.VIEW) {
       onTargetZoneChanged(DomainName.ROOT);
     } else if (key.getKind() == Kind.PLACED_ZONE || key.getKind() == Kind.PRIVATE_ZONE) {
       var zone = ZoneId.parse(key.getName());

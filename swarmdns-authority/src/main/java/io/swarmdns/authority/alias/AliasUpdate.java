@@ -62,8 +62,7 @@ record AliasUpdate(
                     owner,
                     recorded,
                     type -> lookup.records(owner, type),
-                    (plan, reach) ->
-                        deriver.hasCurrentFormat() ? resolve(hosts, plan, reach) : Optional.empty())
+                    (plan, reach) -> resolve(hosts, plan, reach))
                 .follow(alias.target(), alias.reach())
                 .withTtlAtMost(alias.ttlSeconds());
         result.failure().ifPresent(reason -> failures.put(owner, reason));
@@ -72,9 +71,9 @@ record AliasUpdate(
         }
         derivation(zone, alias, result, deriver)
             .map(derivation ->
-                deriver.hasCurrentFormat() && !result.withdraws()
-                    ? withMissingFamilies(derivation, result, zone, nodes)
-                    : derivation)
+                result.withdraws()
+                    ? derivation
+                    : withMissingFamilies(derivation, result, zone, nodes))
             .filter(derivation -> !derivation.isApplied(zone, nodes))
             .ifPresent(derivation -> derivations.put(owner, derivation));
       }

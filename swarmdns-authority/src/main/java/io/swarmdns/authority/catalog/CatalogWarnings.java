@@ -32,8 +32,7 @@ public final class CatalogWarnings {
           new Problem(
               ProblemKind.CATALOG,
               "catalog %s cannot be applied, so its member zones are left unchanged: %s"
-                  .formatted(catalog, status.getProblem()),
-              Remedy.NONE));
+                  .formatted(catalog, status.getProblem())));
     }
     if (status.getRemovalsWaiting() > 0) {
       return Optional.of(removalsWaiting(catalog, status));
@@ -44,14 +43,14 @@ public final class CatalogWarnings {
             new Problem(
                 ProblemKind.CATALOG,
                 "catalog %s is not fully applied: %s".formatted(catalog, first),
-                Remedy.clause("see ", ShellCommand.of("swarmctl catalog show", catalog))));
+                Remedy.of("See ", ShellCommand.of("swarmctl catalog show", catalog))));
   }
 
   /// Returns the warning that deletions of member zones await confirmation, including the command
   /// that confirms them.
   public static Problem removalsWaiting(String catalog, CatalogStanding status) {
     var remedy =
-        Remedy.sentence(
+        Remedy.of(
             "These zones are kept until you confirm their deletion with: ",
             ShellCommand.of("swarmctl catalog confirm", catalog));
     if (status.getRemovalsWaiting() > GroupState.UNDELETABLE_ZONES_MAX) {

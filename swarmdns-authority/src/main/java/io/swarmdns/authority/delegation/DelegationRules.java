@@ -78,8 +78,8 @@ public record DelegationRules(ParentZones parents) {
                     ProblemKind.DELEGATION_BLOCKED,
                     "the delegation of %s in %s cannot be updated: %s"
                         .formatted(child, parent, obstacle),
-                    Remedy.clause(
-                        "to maintain it by hand, run ",
+                    Remedy.of(
+                        "To maintain it by hand, run ",
                         ShellCommand.of("swarmctl zone set", child, "--no-delegate")))
                 .inZone(child));
   }

@@ -1,10 +1,8 @@
 package io.swarmdns.authority.dnssec;
 
 import io.grpc.Status;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.MetadataEntries;
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.zone.name.ZoneId;
@@ -37,17 +35,11 @@ public record CdsMetadata(List<String> cds, List<String> cdnskey) {
   /// Returns the metadata that the signer follows. Older versions stored any value without effect.
   public static CdsMetadata effective(Settings cluster, ZoneId zone) {
     var stored = stored(cluster, zone);
-    return cluster.featureLevel() >= FeatureLevel.DNSSEC_SAFETY
-            && stored.problem(cluster, zone).isEmpty()
-        ? stored
-        : UNSET;
+    return stored.problem(cluster, zone).isEmpty() ? stored : UNSET;
   }
 
   /// Throws a gRPC status exception unless the signer can follow this metadata.
   public void requireValid(Settings cluster, ZoneId zone) {
-    if (!equals(UNSET)) {
-      SettingsWriter.requireLevel(cluster, FeatureLevel.DNSSEC_SAFETY);
-    }
     var problem = problem(cluster, zone);
     if (problem.isPresent()) {
       throw GrpcError.of(Status.INVALID_ARGUMENT, problem.get());

@@ -1,7 +1,6 @@
 package io.swarmdns.authority.dnssec;
 
 import io.swarmdns.authority.jobs.JobScheduler;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.proto.KeysAtServer;
 import io.swarmdns.proto.SignedZone;
@@ -82,22 +81,19 @@ public record KeyPropagation(DnskeyCheck servers) {
       ZoneVersion zone, GroupContext group, SignedZone setting, LoweredTtls lowered, long nowMillis)
       throws InterruptedException {
     var cluster = servers.cluster().get();
-    boolean isRecorded = cluster.featureLevel() >= FeatureLevel.DNSSEC_SAFETY;
     long before =
         nowMillis - 1_000L * SigningPolicyValues.propagationSeconds(cluster.signingPolicy(setting));
     long checked = propagatedMillis(setting, nowMillis);
     LongPredicate isDue = since -> since > checked && since <= before;
     boolean isWaiting = stateStartTimes(setting).anyMatch(isDue);
-    if (!isWaiting && !(isRecorded && lowered.times().anyMatch(isDue))) {
+    if (!isWaiting && lowered.times().noneMatch(isDue)) {
       return stateStartTimes(setting).anyMatch(since -> since > checked)
           ? setting
           : setting.toBuilder().clearLaggingServers().build();
     }
     var lagging = lagging(zone, group, before);
     if (lagging.isEmpty()) {
-      return isRecorded
-          ? withPropagated(setTimers(setting, isDue, before), lowered, before, nowMillis)
-          : setting;
+      return withPropagated(setTimers(setting, isDue, before), lowered, before, nowMillis);
     }
     if (!isWaiting) {
       return setting;
@@ -105,8 +101,10 @@ public record KeyPropagation(DnskeyCheck servers) {
     for (var server : lagging) {
       LOG.warn("{}", LaggingServers.problem(cluster, server, List.of(zone.id())).text());
     }
-    var next = setTimers(setting, isDue, nowMillis).toBuilder().clearLaggingServers();
-    return (isRecorded ? next.addAllLaggingServers(lagging) : next).build();
+    return setTimers(setting, isDue, nowMillis).toBuilder()
+        .clearLaggingServers()
+        .addAllLaggingServers(lagging)
+        .build();
   }
 
   private Set<String> lagging(ZoneVersion zone, GroupContext group, long sinceMillis)

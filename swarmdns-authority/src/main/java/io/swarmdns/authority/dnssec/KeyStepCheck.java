@@ -1,7 +1,6 @@
 package io.swarmdns.authority.dnssec;
 
 import io.swarmdns.authority.dnssec.keys.ZoneKeys;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.zone.name.ZoneId;
@@ -30,9 +29,7 @@ public record KeyStepCheck(Supplier<Settings> cluster, ClusterSigner signer) {
     if (!problem.get().equals(current.getRefusal())) {
       LOG.error("{}", warning(zone.id(), problem.get()));
     }
-    return cluster.get().featureLevel() < FeatureLevel.DNSSEC_SAFETY
-        ? current
-        : current.toBuilder().setRefusal(problem.get()).build();
+    return current.toBuilder().setRefusal(problem.get()).build();
   }
 
   /// Returns the reason why the step would make the zone bogus.

@@ -136,8 +136,8 @@ public record KnownDs(ZoneId id, SignedZone zone) {
       warnings.add(
           problem(
               "the parent zone has DS records only for the other operator of " + id,
-              Remedy.clause(
-                  "add the records from ",
+              Remedy.of(
+                  "Add the records from ",
                   showDs,
                   " before you list this cluster's name servers")));
     } else if (isBroken()) {
@@ -145,7 +145,7 @@ public record KnownDs(ZoneId id, SignedZone zone) {
           problem(
               "validating resolvers reject %s, because %s match no key that signs its DNSKEY RRset"
                   .formatted(id, text()),
-              Remedy.clause("replace them with the output of ", showDs, ", or remove them")));
+              Remedy.of("Replace them with the output of ", showDs, ", or remove them")));
     }
     for (int tag : zone.getParentKeysList()) {
       if (tag >= NO_MATCH) {
@@ -153,7 +153,7 @@ public record KnownDs(ZoneId id, SignedZone zone) {
             problem(
                 "the parent zone's DS record for key %d of %s has a wrong digest, digest type or algorithm"
                     .formatted(tag - NO_MATCH, id),
-                Remedy.clause("replace it with the output of ", showDs)));
+                Remedy.of("Replace it with the output of ", showDs)));
       }
     }
     return warnings;

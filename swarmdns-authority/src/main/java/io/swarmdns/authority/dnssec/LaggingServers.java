@@ -89,7 +89,7 @@ public record LaggingServers(Settings cluster, ZoneId zone) {
     return new Problem(
             ProblemKind.ROLLOVER_DELAYED,
             message,
-            Remedy.clause("repair it or, if it no longer answers queries, run ", removal))
+            Remedy.of("Repair it or, if it no longer answers queries, run ", removal))
         .about("server " + server);
   }
 }

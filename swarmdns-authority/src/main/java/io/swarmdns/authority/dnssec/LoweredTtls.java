@@ -1,6 +1,5 @@
 package io.swarmdns.authority.dnssec;
 
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.ReplacedTtl;
 import io.swarmdns.proto.SignedZone;
@@ -25,14 +24,11 @@ public record LoweredTtls(List<ReplacedTtl> pending) {
     var policy = cluster.signingPolicy(zone);
     int keyTtl = SigningPolicyValues.keyTtlSeconds(policy);
     long propagation = SigningPolicyValues.propagationSeconds(policy);
-    // Propagation is not tracked below the required feature level, or before the zone has keys. A
+    // Propagation is not tracked before the zone has keys. A
     // TTL from such a time is pending until it would have expired, or while some server lags.
     long created =
         zone.getKeysList().stream().mapToLong(SigningKey::getCreatedMillis).min().orElse(0);
-    long trackedSince =
-        cluster.featureLevel() < FeatureLevel.DNSSEC_SAFETY
-            ? Long.MAX_VALUE
-            : zone.getLaggingServersCount() > 0 ? 0 : created;
+    long trackedSince = zone.getLaggingServersCount() > 0 ? 0 : created;
     return new LoweredTtls(
         replaced.stream()
             .filter(ttl -> ttl.getSeconds() > (ttl.getDnskey() ? keyTtl : zoneTtlSeconds))

@@ -2,7 +2,6 @@ package io.swarmdns.authority.dnssec;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.client.RRsetClient;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.ParentLag;
 import io.swarmdns.proto.SignedZone;
@@ -67,7 +66,7 @@ public final class ParentDsMonitor {
     var ds = lookup.agreed().or(() -> broken);
     var updated =
         ds.filter(found -> waits || isNews(setting, found))
-            .map(found -> withDs(zone, setting, found, cluster.get(), clock.millis()))
+            .map(found -> withDs(zone, setting, found, clock.millis()))
             .orElse(setting);
     var next = withLag(new KnownDs(zone, updated), lookup);
     if (waits && ds.isEmpty() && !lookup.failures().isEmpty()) {
@@ -101,7 +100,6 @@ public final class ParentDsMonitor {
     var lag =
         lookup
             .lag()
-            .filter(_ -> cluster.get().featureLevel() >= FeatureLevel.DELEGATIONS)
             .filter(_ -> KeyRollover.waitsForParent(zone))
             .filter(it -> known.contradiction(it.committed().records()).isEmpty());
     if (lag.isEmpty()) {
@@ -132,20 +130,16 @@ public final class ParentDsMonitor {
 
   /// Returns the signing state with the result of a lookup.
   public static SignedZone withDs(
-      ZoneId zone, SignedZone setting, RRsetClient.Result ds, Settings cluster, long nowMillis) {
+      ZoneId zone, SignedZone setting, RRsetClient.Result ds, long nowMillis) {
     var known = new KnownDs(zone, setting);
-    var next =
-        KeyRollover.withParentDs(setting, known.tags(ds.records()), ds.ttlSeconds(), nowMillis)
-            .toBuilder();
-    if (cluster.featureLevel() >= FeatureLevel.DNSSEC_SAFETY) {
-      next.clearParentDs()
-          .addAllParentDs(
-              ds.records().stream()
-                  .sorted(Arrays::compareUnsigned)
-                  .map(ByteString::copyFrom)
-                  .toList());
-    }
-
-    return next.build();
+    return KeyRollover.withParentDs(setting, known.tags(ds.records()), ds.ttlSeconds(), nowMillis)
+        .toBuilder()
+        .clearParentDs()
+        .addAllParentDs(
+            ds.records().stream()
+                .sorted(Arrays::compareUnsigned)
+                .map(ByteString::copyFrom)
+                .toList())
+        .build();
   }
 }

@@ -178,13 +178,13 @@ public record ParentZones(ParentSides sides, Predicate<ZoneId> isPrivate) {
 
   private Remedy remedy(ZoneId parent, ZoneId child) {
     if (reveals(parent, child)) {
-      return Remedy.clause(
-          "configure a negative trust anchor (RFC 7646) for it in your resolvers, or delegate it in an overlay of the parent zone");
+      return Remedy.of(
+          "Configure a negative trust anchor (RFC 7646) for it in your resolvers, or delegate it in an overlay of the parent zone");
     }
     return settings().primarySource(parent).isPresent()
-        ? Remedy.clause("add its NS records on the primary server of the parent zone")
-        : Remedy.clause(
-            "run ",
+        ? Remedy.of("Add its NS records on the primary server of the parent zone")
+        : Remedy.of(
+            "Run ",
             ShellCommand.of("swarmctl zone set", child, "--delegate"),
             ", or add its name servers with: ",
             ShellCommand.of("swarmctl record add", parent, child.origin(), "NS", "NAME-SERVER"));

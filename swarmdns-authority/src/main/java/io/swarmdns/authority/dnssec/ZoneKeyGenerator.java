@@ -7,7 +7,6 @@ import io.swarmdns.authority.dnssec.keys.HsmZoneKeys;
 import io.swarmdns.authority.dnssec.keys.UnreadableKeysException;
 import io.swarmdns.authority.dnssec.keys.ZoneKeySealer;
 import io.swarmdns.authority.dnssec.keys.ZoneKeys;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -52,7 +51,7 @@ public record ZoneKeyGenerator(
   public Optional<Setting> sealFor(Settings now, SettingsChange.Builder change) {
     var seal = now.get(Kind.KEY_SEAL, Settings.SINGLETON);
     if (seal.isEmpty()) {
-      seal = sealer.newSeal(now.featureLevel());
+      seal = sealer.newSeal();
       seal.ifPresent(made -> change.addAbsent(made.getKey()).addSet(made));
     }
     return seal;
@@ -93,10 +92,7 @@ public record ZoneKeyGenerator(
     for (var key : imported.keys()) {
       var stored = ZoneKeys.importKey(zone, key.pair(), sealer, secret(seal), now);
       var withRoles = roles.withRoles(key, stored, now);
-      signed.addKeys(
-          cluster.get().featureLevel() < FeatureLevel.DNSSEC_SAFETY
-              ? withRoles
-              : ZoneKeys.withFreeId(withRoles, signed.getKeysList()));
+      signed.addKeys(ZoneKeys.withFreeId(withRoles, signed.getKeysList()));
     }
     var next = imported.offlineKsks().addTo(signed, now);
     var parent = imported.parentDs();
@@ -105,26 +101,10 @@ public record ZoneKeyGenerator(
       var tags = dsRecords.stream().map(KeyData::namedTag).collect(Collectors.toSet());
       next = KeyRollover.withParentDs(next, tags, parent.get().ttlSeconds(), now);
     }
-    if (cluster.get().featureLevel() < FeatureLevel.DNSSEC_SAFETY) {
-      requireCompatible(next);
-      return next;
-    }
     return next.toBuilder()
         .setImportedChain(true)
         .addAllParentDs(dsRecords.stream().map(ByteString::copyFrom).toList())
         .build();
-  }
-
-  /// Rejects keys with which a leader of an older version would sign the zone incorrectly.
-  private static void requireCompatible(SignedZone zone) {
-    var keys = zone.getKeysList();
-    if (keys.stream().anyMatch(key -> key.getFlags() != 0)
-        || KeyData.hasTagCollision(keys.stream().map(ZoneKeys::dnskeyRdata).toList())) {
-      throw new IllegalArgumentException(
-          "cannot import these keys until all nodes have been upgraded: a key is revoked, has flags"
-              + " that differ from its role, or shares its key tag with another key. If a ZSK signs"
-              + " the DNSKEY RRset, pass --ds or --parent to show that it has no DS record");
-    }
   }
 
   public byte[] secret(Optional<Setting> seal) {

@@ -1,6 +1,5 @@
 package io.swarmdns.authority.edit;
 
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.ViewSettings;
 import io.swarmdns.authority.state.AliasStep;
 import io.swarmdns.authority.state.GroupContents;
@@ -11,7 +10,6 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.steer.HealthCheck.Reach;
-import io.swarmdns.zone.store.AliasFamilies;
 import io.swarmdns.zone.store.Proposal;
 import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneResult;
@@ -34,16 +32,6 @@ record AliasChecks(GroupContents state, EditRequest request, Proposal proposal) 
   private static final int HOPS_MAX = 16;
 
   Optional<Refused> rejection() {
-    if (state.featureLevel() < FeatureLevel.DRAINS) {
-      for (var result : proposal.resultsInViews()) {
-        if (fixesFamily(result.value())) {
-          return refusal(
-              result.zone(),
-              "an ALIAS record cannot coexist with A or AAAA records until all nodes are upgraded",
-              "remove one of the two");
-        }
-      }
-    }
     if (!(request.source() instanceof EditSource.User
         || request.source() instanceof EditSource.File)) {
       return Optional.empty();
@@ -52,17 +40,6 @@ record AliasChecks(GroupContents state, EditRequest request, Proposal proposal) 
         .filter(result -> mayWriteAlias(result.value()))
         .flatMap(result -> rejection(result.zone()).stream())
         .findFirst();
-  }
-
-  private static boolean fixesFamily(ZoneResult result) {
-    return switch (result) {
-      case ZoneResult.Edited edited ->
-          edited.changes().stream().anyMatch(it -> it.type() == AliasFamilies.FIXED);
-      case ZoneResult.Replaced replaced ->
-          replaced.version().notes().byOwner().values().stream()
-              .anyMatch(notes -> notes.containsKey(AliasFamilies.FIXED));
-      case ZoneResult.Removed _ -> false;
-    };
   }
 
   private static boolean mayWriteAlias(ZoneResult result) {

@@ -1,7 +1,6 @@
 package io.swarmdns.authority.edit;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.HistoryRecord.Source;
@@ -46,13 +45,6 @@ record EditPolicy(GroupContents state) {
             zone,
             "the whole zone is being signed: retry the change when signing has finished");
       }
-      if (writesNotes(edit) && state.featureLevel() < FeatureLevel.HTTP) {
-        throw new ChangesetRefused(
-            Kind.INVALID,
-            zone,
-            "comments and disabled records are not supported by"
-                + " every node: upgrade all nodes first");
-      }
     }
     if (edit instanceof ZoneEditRequest.FullZone whole && !state.has(zone)) {
       checkCreation(request.scope(), whole.version());
@@ -70,8 +62,6 @@ record EditPolicy(GroupContents state) {
     var cluster = state.clusterSettings();
     var refused =
         ZoneCreationChecks.viewRejection(cluster, zone.id())
-            .or(() ->
-                ZoneCreationChecks.levelRejection(cluster, zone.id()).filter(_ -> zone.isPrivate()))
             .or(() -> new ZoneTakeover(state).creationRejection(scope, zone.id()));
     if (refused.isPresent()) {
       throw new ChangesetRefused(refused.get());
@@ -100,15 +90,11 @@ record EditPolicy(GroupContents state) {
   }
 
   private void checkSteering(ZoneEditRequest edit) throws ChangesetRefused {
-    boolean isTooEarly = state.featureLevel() < FeatureLevel.STEERING;
-    if ((isTooEarly || state.isOfferedCatalog(edit.zone())) && writesSources(edit)) {
+    if (state.isOfferedCatalog(edit.zone()) && writesSources(edit)) {
       throw new ChangesetRefused(
           Kind.INVALID,
           edit.zone(),
-          isTooEarly
-              ? "POOL, STEER, ALIAS and LUA records are not supported by every node: upgrade all"
-                  + " nodes first"
-              : "a catalog zone cannot have POOL, STEER, ALIAS or LUA records");
+          "a catalog zone cannot have POOL, STEER, ALIAS or LUA records");
     }
   }
 
@@ -138,11 +124,6 @@ record EditPolicy(GroupContents state) {
     return state.isCatalogByMetadata(edit.zone())
         && edit instanceof ZoneEditRequest.Incremental(var zone, var steps, _, _)
         && steps.stream().allMatch(step -> step.owner().equals(zone.origin()));
-  }
-
-  private static boolean writesNotes(ZoneEditRequest edit) {
-    return edit instanceof ZoneEditRequest.Incremental(var _, var steps, _, _)
-        && steps.stream().anyMatch(EditPolicy::writesNote);
   }
 
   private static boolean writesNote(EditOperation step) {

@@ -298,9 +298,15 @@ public final class Editor {
     if (!isLeader) {
       return Optional.of(notLeader());
     }
-    return task instanceof Task.Setting setting && FoundingGate.isEnrolment(setting.change())
-        ? Optional.empty()
-        : FoundingGate.rejection(state.settings(), () -> log.status().members());
+    if (!(task instanceof Task.Setting(var change, _))) {
+      return FloorGate.rejection(level.getAsInt()).or(this::foundingRejection);
+    }
+    return FloorGate.rejection(level.getAsInt(), change)
+        .or(() -> FoundingGate.isEnrolment(change) ? Optional.empty() : foundingRejection());
+  }
+
+  private Optional<EditOutcome> foundingRejection() {
+    return FoundingGate.rejection(state.settings(), () -> log.status().members());
   }
 
   private EditOutcome notLeader() {

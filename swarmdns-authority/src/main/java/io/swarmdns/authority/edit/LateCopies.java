@@ -1,6 +1,5 @@
 package io.swarmdns.authority.edit;
 
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.proto.FinishedChangeset;
 import io.swarmdns.proto.Refused;
@@ -24,8 +23,7 @@ final class LateCopies {
   static Optional<EditOutcome> rejection(EditRequest request, GroupState state) {
     var fence = fenceIndex(request);
     if (fence.isEmpty()
-        || (state.featureLevel() >= FeatureLevel.HEDGED_UPDATES
-            && state.knowsOutcomesAfter(request.zones().getFirst().zone(), fence.getAsLong()))) {
+        || state.knowsOutcomesAfter(request.zones().getFirst().zone(), fence.getAsLong())) {
       return Optional.empty();
     }
     return Optional.of(

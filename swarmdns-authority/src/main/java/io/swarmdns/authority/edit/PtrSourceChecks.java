@@ -1,6 +1,5 @@
 package io.swarmdns.authority.edit;
 
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.input.ReverseNames;
@@ -20,13 +19,6 @@ record PtrSourceChecks(GroupContents state, ZoneId zone) {
       for (var operation : operations) {
         if (operation instanceof EditOperation.SetRRset set
             && set.type() == AutomaticPtrs.SOURCES) {
-          if (AutomaticPtrs.network(set.records().getFirst()).isPresent()
-              && state.featureLevel() < FeatureLevel.ONE_LIFE_CYCLE) {
-            throw new ChangesetRefused(
-                Refused.Kind.INVALID,
-                zone,
-                "a network for automatic PTR records is not supported by every node: upgrade all nodes first");
-          }
           var sources = set.records().stream().map(AutomaticPtrs::source).toList();
           var problem = new PtrSourceChecks(state, zone).problem(sources);
           if (problem.isPresent()) {
@@ -38,10 +30,6 @@ record PtrSourceChecks(GroupContents state, ZoneId zone) {
   }
 
   private Optional<String> problem(List<ZoneId> sources) {
-    if (state.featureLevel() < FeatureLevel.STEERING) {
-      return Optional.of(
-          "automatic PTR records are not supported by every node: upgrade all nodes first");
-    }
     if (!ReverseNames.isReverse("0." + zone.origin())) {
       return Optional.of(
           "only a zone below in-addr.arpa or ip6.arpa can have automatic PTR records");

@@ -2,7 +2,7 @@ package io.swarmdns.authority.edit;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.acl.ApiKeyScope;
-import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.Feature;
 import io.swarmdns.authority.settings.ManagedRRsets;
 import io.swarmdns.authority.state.AutomaticChanges;
 import io.swarmdns.authority.state.ChangeSources;
@@ -125,16 +125,9 @@ record RequestTranslator(GroupContents state, EditPolicy policy) {
     var authored =
         new ZoneChange.Authored(edit.zone().origin(), withSteering(request, edit, operations));
     var dynamic = (isByAcmeClient(request) ? edit.asDynamic() : edit).dynamic();
-    if (recordsMarks()) {
-      var marks = new HashMap<UpdatedRRsets.Key, Boolean>();
-      dynamic.forEach(key -> marks.put(key, true));
-      return new ZoneChange.KeepingDynamic(authored, marks);
-    }
-    return dynamic.isEmpty() ? authored : new ZoneChange.AuthoredDynamic(authored, dynamic);
-  }
-
-  private boolean recordsMarks() {
-    return state.featureLevel() >= FeatureLevel.DYNAMIC_HISTORY;
+    var marks = new HashMap<UpdatedRRsets.Key, Boolean>();
+    dynamic.forEach(key -> marks.put(key, true));
+    return new ZoneChange.KeepingDynamic(authored, marks);
   }
 
   /// Returns the change that restores earlier content, for an undo or a rollback.
@@ -408,20 +401,16 @@ record RequestTranslator(GroupContents state, EditPolicy policy) {
             .setAuthor(request.author())
             .setNode(request.node())
             .setComment(comment(request))
-            .setAutomatic(request.source() instanceof EditSource.Automatic);
-    if (state.featureLevel() >= FeatureLevel.ONE_LIFE_CYCLE) {
-      finished.setSource(request.source().recorded());
-    }
-    if (recordsMarks()) {
-      finished.setDynamic(isDynamicUpdate(request));
-    }
+            .setAutomatic(request.source() instanceof EditSource.Automatic)
+            .setSource(request.source().recorded())
+            .setDynamic(isDynamicUpdate(request));
     var derived = proposal.derivedZones();
     for (var result : proposal.resultsInViews()) {
       var message = ZoneMessages.message(result).setDerived(derived.contains(result.zone()));
       if (state.isFromFile(result.zone())) {
         message.clearBefore(); // the zone is not in the replicated log yet
       }
-      if (recordsMarks() && result.value() instanceof ZoneResult.Edited edited) {
+      if (result.value() instanceof ZoneResult.Edited edited) {
         addFormerMarks(message, edited.changes(), proposal.updatedBefore(result.zone()));
       }
       if (result.value() instanceof ZoneResult.Replaced replaced) {
@@ -436,7 +425,7 @@ record RequestTranslator(GroupContents state, EditPolicy policy) {
       }
       finished.addZones(message);
     }
-    if (state.featureLevel() >= FeatureLevel.DRIVEN_MOVES) {
+    if (state.clusterSettings().supports(Feature.DRIVEN_MOVES)) {
       var changed =
           proposal.resultsInViews().stream().map(InView::zone).collect(Collectors.toSet());
       for (var edit : request.zones()) {

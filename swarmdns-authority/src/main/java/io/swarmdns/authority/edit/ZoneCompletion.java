@@ -1,7 +1,6 @@
 package io.swarmdns.authority.edit;
 
 import io.swarmdns.authority.edit.ZoneEditRequest.FullZone;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.AutomaticChanges;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.timed.TimedNotes;
@@ -125,8 +124,7 @@ public record ZoneCompletion(GroupState state, SubmitRequest request) {
   /// runs an earlier release, this node may not have applied that entry yet.
   private boolean hasUnexpectedKeys(ZoneVersion zone) {
     var keys = state.deletedZoneKeys(zone.id());
-    return state.featureLevel() >= FeatureLevel.DNSSEC_SAFETY
-        && !state.has(zone.id())
+    return !state.has(zone.id())
         && !keys.belongToSecondaryZone()
         && keys.areAssigned() != request.getRestoresKeys();
   }

@@ -1,6 +1,5 @@
 package io.swarmdns.authority.edit;
 
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.Refused;
@@ -16,25 +15,13 @@ public final class ZoneCreationChecks {
 
   /// Returns a rejection unless the zone's view exists.
   public static Optional<Refused> viewRejection(Settings cluster, ZoneId zone) {
-    if (zone.isInDefaultView()) {
+    if (zone.isInDefaultView() || cluster.get(Kind.VIEW, zone.view()).isPresent()) {
       return Optional.empty();
-    }
-    if (cluster.get(Kind.VIEW, zone.view()).isPresent()) {
-      return levelRejection(cluster, zone);
     }
     return rejection(
         zone,
         "view %s does not exist; create it with: swarmctl view create %1$s --from NETWORK"
             .formatted(ShellCommand.word(zone.view())));
-  }
-
-  /// Returns a rejection if an older node could publish the records of a private zone or a view.
-  public static Optional<Refused> levelRejection(Settings cluster, ZoneId zone) {
-    return cluster.featureLevel() >= FeatureLevel.VIEWS
-        ? Optional.empty()
-        : rejection(
-            zone,
-            "private zones and views are not supported by every node: upgrade all nodes first");
   }
 
   /// Returns a rejection unless the request's author may create the zone as a private zone.

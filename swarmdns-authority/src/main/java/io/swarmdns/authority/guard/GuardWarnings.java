@@ -2,7 +2,6 @@ package io.swarmdns.authority.guard;
 
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
-import io.swarmdns.authority.problem.Remedy;
 import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.PrimaryContact;
@@ -58,9 +57,8 @@ public record GuardWarnings(Settings settings, long nowMillis) {
             event.getText());
   }
 
-  /// The settings store the reason of a refusal as one text, which includes any specific remedy.
   private static Problem problem(ProblemKind kind, ZoneId zone, String message) {
-    return new Problem(kind, message, Remedy.NONE).inZone(zone);
+    return new Problem(kind, message).inZone(zone);
   }
 
   private static ZoneId zone(Setting event) {

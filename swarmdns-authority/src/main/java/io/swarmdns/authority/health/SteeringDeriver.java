@@ -1,7 +1,6 @@
 package io.swarmdns.authority.health;
 
 import io.swarmdns.authority.settings.DrainSettings;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.zone.steer.CommittedHealth;
 import io.swarmdns.zone.steer.CommittedHealth.State;
@@ -21,18 +20,11 @@ import java.util.function.LongFunction;
 /// @param zones see `ZoneVersion.steeringScopes`
 public record SteeringDeriver(
     LongFunction<Verdict> verdicts, Settings cluster, List<String> zones) {
-  /// Returns whether all nodes can read the derived data of [FeatureLevel#DRAINS].
-  public boolean hasCurrentFormat() {
-    return cluster.featureLevel() >= FeatureLevel.DRAINS;
-  }
 
   /// @param stored the name's RRsets, which the plans replace
   public Derivation derive(
       SourceRecord source, int ttlSeconds, List<SteeredRRset> stored, List<SteeringPlan> plans) {
     var healthy = Verdict.healthy(verdicts, stored, plans);
-    if (!hasCurrentFormat()) {
-      return Derivation.steered(source, ttlSeconds, plans, healthy);
-    }
     var rrsets =
         plans.stream()
             .flatMap(plan ->

@@ -35,7 +35,8 @@ import org.slf4j.LoggerFactory;
 /// The jobs derive records from the settings in group 0. A node can win the election of another
 /// group while it still catches up with these settings, and would then undo a drain, for example.
 /// The node therefore does not count as the leader of such a group until its settings have caught
-/// up.
+/// up. Below the floor of the feature level, it counts as the leader of no group. The jobs then
+/// start with all zones, and rewrite the derived data of older releases.
 public final class GroupEvents {
   private static final Logger LOG = LoggerFactory.getLogger(GroupEvents.class);
   private static final Duration RETRY = Duration.ofSeconds(1);
@@ -151,7 +152,7 @@ public final class GroupEvents {
   }
 
   private void onSettingChanged(SettingKey key) {
-    if (key.getKind() == Kind.PLACED_GROUP) {
+    if (key.getKind() == Kind.PLACED_GROUP || key.getKind() == Kind.FEATURE_LEVEL) {
       refresh();
     } else if (key.getKind() == Kind.PLACED_ZONE && !led.isEmpty()) {
       var id = ZoneId.parse(key.getName());
@@ -174,7 +175,8 @@ public final class GroupEvents {
     boolean hasSettings = !awaitsSettings.getAsBoolean();
     var leading =
         now.values().stream()
-            .filter(group -> group.isElected && (hasSettings || group.context.number() == 0))
+            .filter(group -> group.isElected && !rootState.settings().isBelowFloor())
+            .filter(group -> hasSettings || group.context.number() == 0)
             .toList();
     var elected =
         leading.stream()

@@ -2,7 +2,9 @@ package io.swarmdns.authority.leader;
 
 import io.grpc.stub.StreamObserver;
 import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.edit.FloorGate;
 import io.swarmdns.authority.placement.PeerIds;
+import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.SpoolFile;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.NewestRequest;
@@ -25,6 +27,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -76,6 +79,7 @@ public final class LeaderClient {
   private final Object streamLock = new Object();
   private @Nullable SubmitStream stream;
   private String streamTo = "";
+  private volatile IntSupplier featureLevel = () -> FeatureLevel.FLOOR;
   private volatile LongFunction<CompletableFuture<?>> localServing =
       CompletableFuture::completedFuture;
 
@@ -159,6 +163,11 @@ public final class LeaderClient {
     localServing = serving;
   }
 
+  /// Sets the source of the cluster's level, for the [FloorGate].
+  public void setFeatureLevel(IntSupplier level) {
+    featureLevel = level;
+  }
+
   private CompletableFuture<EditOutcome> whenServed(EditOutcome outcome) {
     return outcome instanceof EditOutcome.Committed committed
         ? localServing.apply(committed.index()).handle((_, _) -> outcome)
@@ -203,7 +212,7 @@ public final class LeaderClient {
             request.getBulk() ? BULK_TRY_TIMEOUT : TRY_TIMEOUT,
             () -> localLeader(now -> now.service().submit(taken)),
             (leader, stub, _) -> stream(leader, stub).submit(taken))
-        .begin();
+        .beginUnless(FloorGate.rejection(featureLevel.getAsInt()));
   }
 
   /// Sends a settings change to the leader.
@@ -220,7 +229,7 @@ public final class LeaderClient {
             (_, stub, millis) ->
                 callUnary(
                     millis, stub, (timed, observer) -> timed.changeSettings(change, observer)))
-        .begin();
+        .beginUnless(FloorGate.rejection(featureLevel.getAsInt(), change));
   }
 
   /// Requests the leader's commit index (Raft's read index). Every acknowledged edit is at or below
@@ -237,7 +246,7 @@ public final class LeaderClient {
                     stub,
                     (timed, observer) ->
                         timed.newest(NewestRequest.getDefaultInstance(), observer)));
-    attempt.send(); // bypasses begin(), so it is not counted as an edit
+    attempt.send(); // bypasses beginUnless(), so it is not counted as an edit
     return attempt.outcome;
   }
 
@@ -256,7 +265,7 @@ public final class LeaderClient {
             (_, stub, millis) ->
                 UploadStream.send(
                     stub.withDeadlineAfter(millis, TimeUnit.MILLISECONDS), taken, stream))
-        .begin();
+        .beginUnless(FloorGate.rejection(featureLevel.getAsInt()));
   }
 
   private CompletableFuture<EditOutcome> localLeader(
@@ -361,10 +370,10 @@ public final class LeaderClient {
       this.remote = remote;
     }
 
-    CompletableFuture<EditOutcome> begin() {
+    CompletableFuture<EditOutcome> beginUnless(Optional<EditOutcome> rejection) {
       var _ =
           outcome.whenComplete((result, _) -> counts.count(result, nanos.getAsLong() - startNanos));
-      send();
+      rejection.ifPresentOrElse(outcome::complete, this::send);
       return outcome.thenCompose(LeaderClient.this::whenServed);
     }
 

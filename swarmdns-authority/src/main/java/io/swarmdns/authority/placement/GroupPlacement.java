@@ -1,6 +1,5 @@
 package io.swarmdns.authority.placement;
 
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.PlacedGroup;
 import io.swarmdns.proto.Role;
@@ -143,11 +142,8 @@ public final class GroupPlacement {
   /// Adds a node. The number of the assignment gives the node a peer ID that this log has never
   /// had.
   private PlacedGroup.Builder assign(PlacedGroup.Builder group, String node) {
-    if (settings.featureLevel() >= FeatureLevel.BALANCED_PLACEMENT) {
-      int number = group.getLastAssignment() + 1;
-      group.setLastAssignment(number).putAssignments(node, number);
-    }
-    return group.addNodes(node);
+    int number = group.getLastAssignment() + 1;
+    return group.setLastAssignment(number).putAssignments(node, number).addNodes(node);
   }
 
   /// Removes a node. An enrolled node holds the group until the other nodes have caught up.
@@ -274,9 +270,6 @@ public final class GroupPlacement {
 
   /// Records the groups that lack room, so that all nodes select the same group for a new zone.
   private Optional<SettingsChange.Builder> markFullGroups() {
-    if (settings.featureLevel() < FeatureLevel.BALANCED_PLACEMENT) {
-      return Optional.empty();
-    }
     var fullNodes =
         places.values().stream()
             .filter(place -> place.role() != Role.BACKUP && !place.hasRoom())

@@ -228,13 +228,17 @@ public record GroupQuorum(int group, PlacedGroup placed, List<Holder> holders, S
           problem(
               ProblemKind.PLACEMENT_GROUP,
               "the leader of " + subject + " cannot reach " + describe(cutOff),
-              Remedy.sentence(
+              Remedy.of(
                   "Check the disk of each affected node, and check that the voters (%s) can connect to %s"
                       .formatted(describe(voters()), port))));
     }
     return pendingStep()
         .map(what ->
-            problem(ProblemKind.PLACEMENT_GROUP, subject + " is waiting for " + what, Remedy.NONE));
+            problem(
+                ProblemKind.PLACEMENT_GROUP,
+                subject + " is waiting for " + what,
+                Remedy.of(
+                    "If this persists, check the log messages of the named node, and see swarmctl group list")));
   }
 
   private Problem problem(ProblemKind kind, String message, Remedy remedy) {
@@ -247,16 +251,16 @@ public record GroupQuorum(int group, PlacedGroup placed, List<Holder> holders, S
 
   private Remedy leaderRemedy() {
     if (!halted().isEmpty()) {
-      return Remedy.sentence("See the warning about a software defect");
+      return Remedy.of("See the warning about a software defect");
     }
     // A node whose log is not running reports no vote, although its copy may be intact.
     var full = holders.stream().filter(GroupQuorum::isFull).map(Holder::name).toList();
     if (!full.isEmpty()) {
-      return Remedy.sentence("Free disk space on ", describe(full));
+      return Remedy.of("Free disk space on ", describe(full));
     }
     return hasMajorityWithout("")
-        ? Remedy.sentence("Check that they reach each other on that port and have free disk space")
-        : Remedy.sentence(
+        ? Remedy.of("Check that they reach each other on that port and have free disk space")
+        : Remedy.of(
             "Start the silent voters. If they are permanently lost, run: ", recoveryCommand(""));
   }
 
@@ -264,10 +268,7 @@ public record GroupQuorum(int group, PlacedGroup placed, List<Holder> holders, S
     if (!placed.getFounded() || placed.hasRecovery()) {
       return placed.getNodesList().stream()
           .findFirst()
-          .map(first ->
-              describe(List.of(first))
-                  + " to start the group's replicated log; if this"
-                  + " persists, check the log messages of that node");
+          .map(first -> describe(List.of(first)) + " to start the group's replicated log");
     }
     if (placed.getLeavingCount() == 0) {
       return Optional.empty();

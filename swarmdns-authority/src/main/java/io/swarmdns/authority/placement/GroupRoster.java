@@ -1,6 +1,5 @@
 package io.swarmdns.authority.placement;
 
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.EnrolledNode;
 import io.swarmdns.proto.PlacedGroup;
@@ -16,10 +15,7 @@ import java.util.TreeSet;
 /// @param nodes the nodes by name; a node that is leaving the group is marked as draining
 /// @param wantedVoters the target number of voters: 1, 3, 5 or 7, or 2 while a third voter leaves
 ///   without a replacement
-/// @param followsAddresses whether all nodes learn a member's new address from gossip, without a
-///   change of the log's configuration
-public record GroupRoster(
-    Map<String, EnrolledNode> nodes, int wantedVoters, boolean followsAddresses) {
+public record GroupRoster(Map<String, EnrolledNode> nodes, int wantedVoters) {
   /// The number of voters in a placement group that has too few nodes for the configured number.
   private static final int PLACED_VOTERS = 3;
 
@@ -29,9 +25,8 @@ public record GroupRoster(
 
   /// Returns the roster of a placement group. The roster has no nodes if the group does not exist.
   public static GroupRoster of(Settings settings, int group) {
-    boolean followsAddresses = settings.featureLevel() >= FeatureLevel.RECOVERY;
     if (group == 0) {
-      return new GroupRoster(settings.nodes(), settings.wantedVoters(), followsAddresses);
+      return new GroupRoster(settings.nodes(), settings.wantedVoters());
     }
     var enrolled = settings.nodes();
     var nodes = new TreeMap<String, EnrolledNode>();
@@ -49,7 +44,7 @@ public record GroupRoster(
         nodes.put(node, enrolment.toBuilder().setDraining(true).build());
       }
     }
-    return new GroupRoster(nodes, voters, followsAddresses);
+    return new GroupRoster(nodes, voters);
   }
 
   /// Returns the placement groups, including group 0, that have too few nodes for a number of

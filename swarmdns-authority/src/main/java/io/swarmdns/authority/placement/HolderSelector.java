@@ -1,6 +1,5 @@
 package io.swarmdns.authority.placement;
 
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.Role;
 import io.swarmdns.proto.Setting;
@@ -118,10 +117,6 @@ public final class HolderSelector {
   /// where it is needed.
   private List<NodePlacement> witnesses(
       List<NodePlacement> primaries, List<NodePlacement> candidates) {
-    if (settings.featureLevel()
-        < FeatureLevel.PARTIAL_FAILURES) { // An older leader would undo other choices.
-      return candidates.stream().limit(Math.max(0, VOTERS_MIN - primaries.size())).toList();
-    }
     var all = Stream.concat(primaries.stream(), candidates.stream()).toList();
     int wanted =
         all.size() >= settings.wantedVoters()

@@ -1,19 +1,12 @@
 package io.swarmdns.authority.placement;
 
-import io.swarmdns.authority.acl.ZoneSelection;
-import io.swarmdns.authority.settings.FeatureLevel;
-import io.swarmdns.authority.settings.MetadataEntries;
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
-import io.swarmdns.proto.View;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The names of zones that were lost with their placement group. An internal zone keeps a
@@ -27,8 +20,7 @@ public record LostZoneNames(Settings settings, List<String> zones) {
         .sorted();
   }
 
-  /// Returns the settings that an incomplete restore adds. The backup's feature level does not
-  /// matter, because this version founds the restored cluster.
+  /// Returns the settings that an incomplete restore adds.
   ///
   /// @param newest the last known settings, whose private zones stay private
   public static List<Setting> marksForRestore(
@@ -40,57 +32,9 @@ public record LostZoneNames(Settings settings, List<String> zones) {
   }
 
   public SettingsChange.Builder release() {
-    var change = SettingsChange.newBuilder();
-    if (canMark()) {
-      change.addAllSet(newMarks(settings, internalZones()));
-    }
+    var change = SettingsChange.newBuilder().addAllSet(newMarks(settings, internalZones()));
     zones.forEach(zone -> change.addRemove(Settings.key(Kind.PLACED_ZONE, zone)));
     return change;
-  }
-
-  /// Returns the reason why the names must not be released, if any. Older nodes cannot read the
-  /// marks, so no zone may then accept updates in place of a lost one.
-  public Optional<String> obstacle(Predicate<ZoneId> exists) {
-    if (canMark()) {
-      return Optional.empty();
-    }
-    return internalZones()
-        .flatMap(lost ->
-            substitutes(lost)
-                .filter(exists.and(this::acceptsUpdates))
-                .map(other ->
-                    ("not all nodes are upgraded, so updates for the lost zone %s could reach %s; first upgrade the nodes and"
-                            + " remove the lost ones, or revoke the update grants and update metadata of %2$s")
-                        .formatted(lost, other)))
-        .findFirst();
-  }
-
-  /// Returns the zones that a client could find instead of a lost zone.
-  private Stream<ZoneId> substitutes(ZoneId lost) {
-    var views =
-        lost.isInDefaultView()
-            ? settings.views().stream().map(View::getName).toList()
-            : List.of(lost.view());
-    var inViews =
-        lost.origin()
-            .upwards()
-            .filter(name -> !name.equals(lost.origin()))
-            .flatMap(name -> views.stream().map(view -> new ZoneId(name, view)));
-    return Stream.concat(lost.origin().upwards().map(ZoneId::of), inViews)
-        .filter(zone -> !zone.equals(lost));
-  }
-
-  private boolean acceptsUpdates(ZoneId zone) {
-    return MetadataEntries.of(settings, zone.toString()).allowsUpdates()
-        || settings.all(Kind.GRANT).stream()
-            .map(Setting::getGrant)
-            .filter(
-                grant -> !grant.getException() && grant.getVerbsList().contains(Grant.Verb.UPDATE))
-            .map(grant -> ZoneSelection.parse(grant.getZonesList(), grant.getIncludePrivate()))
-            .anyMatch(granted ->
-                settings.isPrivate(zone)
-                    ? granted.coversPrivate(zone)
-                    : granted.coversPublic(zone));
   }
 
   private static List<Setting> newMarks(Settings settings, Stream<ZoneId> lost) {
@@ -101,10 +45,6 @@ public record LostZoneNames(Settings settings, List<String> zones) {
                 .setLostGroup(settings.placedZone(zone).getGroup())
                 .build())
         .toList();
-  }
-
-  private boolean canMark() {
-    return settings.featureLevel() >= FeatureLevel.LOST_ZONES;
   }
 
   private Stream<ZoneId> internalZones() {

@@ -222,10 +222,10 @@ public final class MembershipReconciler {
   }
 
   /// Returns a change that updates a member's address in the log's configuration, if one is needed.
-  /// This is necessary only while the log has a single member, or while some nodes cannot learn new
+  /// This is necessary only while the log has a single member, because all nodes learn new
   /// addresses from gossip.
   private Optional<MemberChange> addressChange(LogStatus status) {
-    if (status.members().size() > 1 && roster.get().followsAddresses()) {
+    if (status.members().size() > 1) {
       return Optional.empty();
     }
     for (var member : status.members()) {

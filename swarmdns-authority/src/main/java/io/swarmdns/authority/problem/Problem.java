@@ -12,7 +12,7 @@ import java.util.Optional;
 /// the messages of gossip and of the admin API.
 ///
 /// @param kind empty if the table lacks the code, for example because a newer node has sent it
-/// @param releasedCode see [ProblemKind#releasedCode]
+/// @param code the code in the list of problems and in the metrics
 /// @param subject a type and a name, such as `group 3`; empty if the zone, the nodes or the cluster
 ///   are the subject
 /// @param message the condition, without the remedy
@@ -20,7 +20,7 @@ import java.util.Optional;
 /// @param sinceMillis the start time; 0 if it is unknown
 public record Problem(
     Optional<ProblemKind> kind,
-    String releasedCode,
+    String code,
     String subject,
     String message,
     Remedy remedy,
@@ -45,15 +45,7 @@ public record Problem(
   }
 
   public Problem(ProblemKind kind, String message, Remedy remedy) {
-    this(
-        Optional.of(kind),
-        kind.releasedCode(),
-        "",
-        message,
-        remedy,
-        List.of(),
-        Optional.empty(),
-        0);
+    this(Optional.of(kind), kind.code(), "", message, remedy, List.of(), Optional.empty(), 0);
   }
 
   /// Returns a warning that has no kind, because it never appears in the cluster's status.
@@ -69,38 +61,27 @@ public record Problem(
   }
 
   public Problem about(String newSubject) {
-    return new Problem(kind, releasedCode, newSubject, message, remedy, nodes, zone, sinceMillis);
+    return new Problem(kind, code, newSubject, message, remedy, nodes, zone, sinceMillis);
   }
 
   public Problem inZone(ZoneId id) {
-    return new Problem(
-        kind, releasedCode, subject, message, remedy, nodes, Optional.of(id), sinceMillis);
+    return new Problem(kind, code, subject, message, remedy, nodes, Optional.of(id), sinceMillis);
   }
 
   public Problem reportedBy(String node) {
-    return new Problem(
-        kind, releasedCode, subject, message, remedy, List.of(node), zone, sinceMillis);
+    return new Problem(kind, code, subject, message, remedy, List.of(node), zone, sinceMillis);
   }
 
   public Problem since(long millis) {
-    return new Problem(kind, releasedCode, subject, message, remedy, nodes, zone, millis);
+    return new Problem(kind, code, subject, message, remedy, nodes, zone, millis);
   }
 
   public Problem withMessage(String newMessage) {
-    return new Problem(kind, releasedCode, subject, newMessage, remedy, nodes, zone, sinceMillis);
-  }
-
-  public Problem withReleasedCode(String code) {
-    return new Problem(kind, code, subject, message, remedy, nodes, zone, sinceMillis);
+    return new Problem(kind, code, subject, newMessage, remedy, nodes, zone, sinceMillis);
   }
 
   public boolean is(ProblemKind wanted) {
     return kind.equals(Optional.of(wanted));
-  }
-
-  /// Returns the code in the list of problems and in the metrics.
-  public String code() {
-    return kind.map(ProblemKind::code).orElse(releasedCode.isEmpty() ? "unknown" : releasedCode);
   }
 
   public Severity severity() {

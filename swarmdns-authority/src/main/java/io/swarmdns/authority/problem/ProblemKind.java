@@ -67,6 +67,11 @@ public enum ProblemKind {
       "Wait until the node has fetched its zones again",
       "SwarmdnsZonesDiffer"),
   UPGRADE_NEEDED(CRITICAL, "upgrading", "A node is too old for the log", "Upgrade the node"),
+  UPGRADE_PENDING(
+      INFO,
+      "upgrading",
+      "An upgrade is not complete",
+      "Upgrade and start these nodes, or remove them"),
   REMOVED(
       CRITICAL,
       "cluster#remove-replace-or-move-a-node",
@@ -261,6 +266,11 @@ public enum ProblemKind {
       "cluster#keys-and-certificates",
       "The root key is on a node",
       "Copy the file to a safe place outside the cluster, then delete it on the node"),
+  OPEN_SOCKETS(
+      WARNING,
+      "reference/upgrade-notes#from-version-040",
+      "Every admin socket has owner access",
+      "Run swarmctl admin sockets guarded"),
   ROOT_EXPIRY(
       WARNING,
       "cluster#the-end-of-the-root-certificate",
@@ -663,33 +673,13 @@ public enum ProblemKind {
     this.alert = alert;
   }
 
-  /// Also accepts the irregular codes of version 0.2.0. Returns empty for a code of a later
-  /// version.
+  /// Returns empty for a code of a later version.
   public static Optional<ProblemKind> of(String code) {
-    if (code.equals(DISK_FULL.releasedCode())) {
-      return Optional.of(DISK_FULL);
-    }
-    if (code.startsWith("editor ")) {
-      return Optional.of(EDITOR_STALLED);
-    }
-    if (code.endsWith(" recovered") || code.contains(" left behind")) {
-      return Optional.of(SECOND_CLUSTER);
-    }
-    return Optional.ofNullable(BY_CODE.get(code.replace(' ', '-')));
+    return Optional.ofNullable(BY_CODE.get(code));
   }
 
   public String code() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
-  }
-
-  /// The code that a node gossips about itself, which scripts read in `warning_details`.
-  public String releasedCode() {
-    return switch (this) {
-      case DISK_FULL -> "full";
-      case LOST_CHANGES, LOST_CHANGES_EXPORT, FENCED_LOGS, ROOT_KEY, GEO_FILE, GEO_MISSING ->
-          code().replace('-', ' ');
-      default -> code();
-    };
   }
 
   public Severity severity() {

@@ -1,6 +1,5 @@
 package io.swarmdns.authority.problem;
 
-import io.swarmdns.authority.problem.Remedy.Form;
 import io.swarmdns.proto.ClusterProblem;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.NodeTrouble;
@@ -14,8 +13,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Converts a [Problem] to and from its released forms: [NodeTrouble] in gossip, and
-/// [StatusWarning] and [ClusterProblem] in the admin API.
+/// Converts a [Problem] to and from its messages: [NodeTrouble] in gossip, and [StatusWarning] and
+/// [ClusterProblem] in the admin API.
 public final class ProblemMessages {
   private static final Pattern EXPIRY_TIME = Pattern.compile(" at \\d{4}-[-\\dT:]+Z");
 
@@ -23,10 +22,10 @@ public final class ProblemMessages {
 
   public static NodeTrouble toGossip(Problem problem) {
     return NodeTrouble.newBuilder()
-        .setCode(problem.releasedCode())
+        .setCode(problem.code())
         .setSubject(problem.subject())
         .setText(problem.text())
-        .setRemedyLength(markedRemedy(problem).length())
+        .setRemedyLength(problem.remedy().text().length())
         .setSinceMillis(problem.sinceMillis())
         .build();
   }
@@ -34,7 +33,7 @@ public final class ProblemMessages {
   /// Returns whether a node gossips a problem of this kind.
   public static boolean isGossiped(ProblemKind kind, NodeMetadata node) {
     return node.getTroublesList().stream()
-        .anyMatch(trouble -> trouble.getCode().equals(kind.releasedCode()));
+        .anyMatch(trouble -> trouble.getCode().equals(kind.code()));
   }
 
   public static List<Problem> fromGossip(NodeMetadata node) {
@@ -60,62 +59,47 @@ public final class ProblemMessages {
 
   /// Each holder of a secondary zone computes its own expiry time, so their texts differ.
   private static String condition(NodeTrouble trouble) {
-    boolean isAboutPrimaries = trouble.getCode().equals(ProblemKind.PRIMARIES.releasedCode());
+    boolean isAboutPrimaries = trouble.getCode().equals(ProblemKind.PRIMARIES.code());
     return isAboutPrimaries
         ? EXPIRY_TIME.matcher(trouble.getText()).replaceAll("")
         : trouble.getText();
   }
 
   private record Report(NodeTrouble trouble, List<String> nodes) {
-    /// During an upgrade, only some nodes may send the code, the subject and the remedy's length.
     Report merge(Report other) {
       long sinceMillis = Math.min(trouble.getSinceMillis(), other.trouble.getSinceMillis());
       return new Report(
-          trouble.toBuilder().mergeFrom(other.trouble).setSinceMillis(sinceMillis).build(),
+          trouble.toBuilder().setSinceMillis(sinceMillis).build(),
           Stream.concat(nodes.stream(), other.nodes.stream()).toList());
     }
   }
 
   private static Problem decode(NodeTrouble trouble, List<String> nodes) {
-    var kind = ProblemKind.of(trouble.getCode());
+    var kind = WarningCodes.kind(trouble.getCode());
     var text = trouble.getText();
-    var remedy = remedyOf(trouble, kind);
-    int messageLength = text.length() - remedy.ending().length();
+    int start = Math.clamp((long) text.length() - trouble.getRemedyLength(), 0, text.length());
+    var marked = Remedy.of(text.substring(start));
+    var remedy = start < text.length() && text.endsWith(marked.ending()) ? marked : Remedy.NONE;
     return new Problem(
         kind,
-        trouble.getCode(),
+        kind.map(ProblemKind::code).orElse(trouble.getCode()),
         trouble.getSubject(),
-        text.substring(0, messageLength),
+        text.substring(0, text.length() - remedy.ending().length()),
         remedy,
         nodes,
         Optional.empty(),
         trouble.getSinceMillis());
   }
 
-  /// Older nodes do not mark the remedy. Their text usually ends with the remedy of its kind.
-  private static Remedy remedyOf(NodeTrouble trouble, Optional<ProblemKind> kind) {
-    var text = trouble.getText();
-    int start = Math.clamp((long) text.length() - trouble.getRemedyLength(), 0, text.length());
-    var candidate =
-        start < text.length()
-            ? Optional.of(Remedy.of(text.substring(start)))
-            : kind.map(known -> new Remedy(Form.UNMARKED, List.of(known.remedy())));
-    return candidate.filter(remedy -> text.endsWith(remedy.ending())).orElse(Remedy.NONE);
-  }
-
-  private static String markedRemedy(Problem problem) {
-    return problem.remedy().form() == Form.SEPARATE ? problem.remedy().text() : "";
-  }
-
   public static StatusWarning toWarning(Problem problem) {
     return StatusWarning.newBuilder()
-        .setCode(problem.releasedCode())
+        .setCode(WarningCodes.of(problem))
         .setZone(problem.zone().map(ZoneId::toString).orElse(""))
         .setText(problem.text())
         .addAllNodes(problem.nodes())
         .setSinceMillis(problem.sinceMillis())
         .setSubject(problem.subject())
-        .setRemedy(markedRemedy(problem))
+        .setRemedy(problem.remedy().text())
         .build();
   }
 
@@ -135,6 +119,8 @@ public final class ProblemMessages {
             .setCode(problem.code())
             .setSeverity(problem.severity())
             .setSubject(problem.effectiveSubject())
+            .setMessage(problem.message())
+            .setRemedy(problem.remedy().text())
             .setSinceMillis(problem.sinceMillis())
             .addAllNodes(problem.nodes())
             .setZone(problem.zone().map(ZoneId::toString).orElse(""));
@@ -142,13 +128,6 @@ public final class ProblemMessages {
         .kind()
         .ifPresent(kind ->
             encoded.setTitle(kind.title()).setManual(kind.page()).setManualSection(kind.section()));
-    if (problem.remedy().form().isSeparate()) {
-      encoded.setMessage(problem.message()).setRemedy(problem.remedy().text());
-    } else {
-      encoded
-          .setMessage(problem.text())
-          .setRemedy(problem.kind().map(ProblemKind::remedy).orElse(""));
-    }
     return encoded.build();
   }
 

@@ -13,60 +13,22 @@ import java.util.stream.Stream;
 /// ```
 ///
 /// @param parts strings and [ShellCommand]s
-public record Remedy(Form form, List<Object> parts) {
-  /// For a problem whose text is only the message. The list of problems shows the kind's remedy.
-  public static final Remedy NONE = new Remedy(Form.NONE, List.of());
-
-  /// The place of a remedy in the released messages. In the forms that are not separate, a
-  /// `ClusterProblem` has the whole text as its message, and the general remedy of its kind.
-  public enum Form {
-    NONE(""),
-    /// A sentence that the released messages also have as a field.
-    SEPARATE(". "),
-    /// Like [#SEPARATE], from a node that does not mark the remedy in its gossip.
-    UNMARKED(". "),
-    SENTENCE(". "),
-    CLAUSE("; "),
-    AFTER_COLON(": ");
-
-    private final String separator;
-
-    Form(String separator) {
-      this.separator = separator;
-    }
-
-    boolean isSeparate() {
-      return this == SEPARATE || this == UNMARKED;
-    }
-  }
+public record Remedy(List<Object> parts) {
+  /// For a warning that needs no action.
+  public static final Remedy NONE = new Remedy(List.of());
 
   public Remedy {
     parts =
         parts.stream().map(part -> part instanceof ShellCommand ? part : part.toString()).toList();
   }
 
-  /// Returns a remedy that starts with a capital letter. Use this form for new problems.
+  /// Returns a remedy, which is a sentence without its full stop.
   public static Remedy of(Object... parts) {
-    return new Remedy(Form.SEPARATE, List.of(parts));
-  }
-
-  /// Returns a remedy that continues the message after a full stop.
-  public static Remedy sentence(Object... parts) {
-    return new Remedy(Form.SENTENCE, List.of(parts));
-  }
-
-  /// Returns a remedy that continues the message after a semicolon.
-  public static Remedy clause(Object... parts) {
-    return new Remedy(Form.CLAUSE, List.of(parts));
-  }
-
-  /// Returns a remedy that continues the message after a colon.
-  public static Remedy afterColon(Object... parts) {
-    return new Remedy(Form.AFTER_COLON, List.of(parts));
+    return new Remedy(List.of(parts));
   }
 
   public Remedy append(Object... more) {
-    return new Remedy(form, Stream.concat(parts.stream(), Stream.of(more)).toList());
+    return new Remedy(Stream.concat(parts.stream(), Stream.of(more)).toList());
   }
 
   public String text() {
@@ -75,6 +37,6 @@ public record Remedy(Form form, List<Object> parts) {
 
   /// Returns the text that follows the problem's message.
   String ending() {
-    return form.separator + text();
+    return parts.isEmpty() ? "" : ". " + text();
   }
 }

@@ -1,6 +1,5 @@
 package io.swarmdns.authority.restore;
 
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ZoneMessages;
@@ -19,7 +18,6 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -99,10 +97,7 @@ public record RecoverySerials(Settings cluster, Instant now) {
     var result = raised(zone, above(zone.serial(), knownUntilMillis));
     return FinishedChangeset.newBuilder()
         .setAuthor(AUTHOR)
-        .setSource(
-            cluster.featureLevel() < FeatureLevel.ONE_LIFE_CYCLE
-                ? Source.SOURCE_UNSPECIFIED
-                : Source.RECOVERY)
+        .setSource(Source.RECOVERY)
         .setComment("serial raised above lost changes")
         .addZones(ZoneMessages.message(new InView<ZoneResult>(zone.id(), result)))
         .build();
@@ -116,24 +111,18 @@ public record RecoverySerials(Settings cluster, Instant now) {
   }
 
   private byte[] entry(ChangesetBatch.Builder batch) {
-    return LogEntry.newBuilder()
-        .setFormat(cluster.featureLevel())
-        .setTimeMillis(now.toEpochMilli())
-        .setChangesets(batch)
-        .build()
-        .toByteArray();
+    return entry().setChangesets(batch).build().toByteArray();
   }
 
   /// Returns the entry that records the recovery in the group's lineage, so that later backups
-  /// supersede those of the former voters. The result is empty below [FeatureLevel#ONE_HISTORY].
-  public Optional<byte[]> marker() {
-    var entry =
-        LogEntry.newBuilder()
-            .setFormat(cluster.featureLevel())
-            .setTimeMillis(now.toEpochMilli())
-            .setRecovery(true);
-    return cluster.featureLevel() < FeatureLevel.ONE_HISTORY
-        ? Optional.empty()
-        : Optional.of(entry.build().toByteArray());
+  /// supersede those of the former voters.
+  public byte[] marker() {
+    return entry().setRecovery(true).build().toByteArray();
+  }
+
+  private LogEntry.Builder entry() {
+    return LogEntry.newBuilder()
+        .setFormat(cluster.offlineFormat())
+        .setTimeMillis(now.toEpochMilli());
   }
 }

@@ -127,7 +127,7 @@ public final class SnapshotStreams {
     var out = new SnapshotFrames.Writer(to);
     var header =
         SnapshotHeader.newBuilder()
-            .setFormat(deleted.count() == 0 ? FeatureLevel.FIRST : FeatureLevel.DELETED_ZONES_KEPT)
+            .setFormat(FeatureLevel.FLOOR)
             .setIndex(index)
             .setTerm(1)
             .setTimeMillis(options.timeMillis());

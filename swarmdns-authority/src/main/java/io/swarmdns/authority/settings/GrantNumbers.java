@@ -57,7 +57,7 @@ public final class GrantNumbers {
             .orElse(0);
     boolean concernsGrants =
         revoked > 0 || change.getSetList().stream().anyMatch(Setting::hasGrant);
-    if (!concernsGrants || now.featureLevel() < FeatureLevel.GRANT_NUMBERS) {
+    if (!concernsGrants) {
       return change;
     }
     var recording = change.clone();

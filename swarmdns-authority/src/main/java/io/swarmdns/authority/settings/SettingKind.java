@@ -60,7 +60,6 @@ public final class SettingKind {
       BiPredicate<Setting, Setting> widens) {}
 
   private final Restore restore;
-  private final int featureLevel;
   private Lifetime lifetime = Lifetime.INDEPENDENT;
   private Effect effect = Effect.NONE;
   private Function<SettingKey, String> owningZone = _ -> "";
@@ -75,9 +74,8 @@ public final class SettingKind {
   private Optional<Declared> declared = Optional.empty();
   private String exclusion = "";
 
-  SettingKind(Restore restore, int featureLevel) {
+  SettingKind(Restore restore) {
     this.restore = restore;
-    this.featureLevel = featureLevel;
   }
 
   /// Names that are parsed whenever they are read must never be stored malformed.
@@ -182,11 +180,6 @@ public final class SettingKind {
 
   public Restore restore() {
     return restore;
-  }
-
-  /// The feature level from which administrators can create such settings.
-  public int featureLevel() {
-    return featureLevel;
   }
 
   public Lifetime lifetime() {

@@ -70,9 +70,9 @@ public final class SettingKinds {
           SAVED_JOURNAL,
           SAVED_FILES,
           UNSAVED_GROUP ->
-          new SettingKind(Restore.NEVER, FeatureLevel.FIRST).notExported(STATUS);
+          new SettingKind(Restore.NEVER).notExported(STATUS);
       case SWARM ->
-          new SettingKind(Restore.REVOCABLE, FeatureLevel.FIRST)
+          new SettingKind(Restore.REVOCABLE)
               .affects(Effect.EDITS)
               .signsWith(
                   _ -> "the zone defaults",
@@ -84,15 +84,15 @@ public final class SettingKinds {
                   _ -> AccessRole.PERMITS_AND_RESTRICTS,
                   AccessWidening::policy);
       case NODE ->
-          new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
+          new SettingKind(Restore.NEVER)
               .audit(SettingTexts::node, "node %s removed")
               .notExported(OF_NODES);
       case TOKEN ->
-          new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
+          new SettingKind(Restore.NEVER)
               .audit((_, now) -> SettingTexts.token(now), "join token %s removed")
               .notExported(OF_NODES);
       case ADMIN ->
-          new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
+          new SettingKind(Restore.NEVER)
               .refersTo(
                   withName("administrator %s"),
                   _ -> Stream.empty(),
@@ -101,7 +101,7 @@ public final class SettingKinds {
               .notExported(OF_CA);
       // Misuse of a revoked key might be the reason for a restore.
       case API_KEY ->
-          new SettingKind(Restore.NEWEST, FeatureLevel.HTTP)
+          new SettingKind(Restore.NEWEST)
               .refersTo(
                   withName("API key %s"), _ -> Stream.empty(), it -> it.getApiKey().getZonesList())
               .audit(
@@ -116,17 +116,17 @@ public final class SettingKinds {
                   _ -> AccessRole.PERMITS,
                   AccessWidening::apiKey);
       case ISSUER ->
-          new SettingKind(Restore.NEVER, FeatureLevel.ISSUER_REPLACED)
+          new SettingKind(Restore.NEVER)
               .audit("the key that issues certificates was replaced", "")
               .notExported(OF_CA);
-      // Without the saved level, jobs would rewrite restored data in an older format.
+      // A saved level below the floor keeps the jobs waiting until the cluster is founded.
       case FEATURE_LEVEL ->
-          new SettingKind(Restore.AS_SAVED, FeatureLevel.FIRST)
+          new SettingKind(Restore.AS_SAVED)
               .audit((_, now) -> "the feature level is now " + now.getFeatureLevel(), "")
               .notExported(STATUS);
       // The restored deleted zones have stamps of this time.
       case CLUSTER_TIME ->
-          new SettingKind(Restore.AS_SAVED, FeatureLevel.RETENTION_TIME)
+          new SettingKind(Restore.AS_SAVED)
               .audit(
                   (_, now) ->
                       "the time %s was confirmed"
@@ -134,39 +134,38 @@ public final class SettingKinds {
                               Instant.ofEpochMilli(now.getClusterTime().getCalendarMillis())),
                   "")
               .notExported(STATUS);
-      case LAST_GRANT ->
-          new SettingKind(Restore.NEWEST, FeatureLevel.GRANT_NUMBERS).notExported(STATUS);
+      case LAST_GRANT -> new SettingKind(Restore.NEWEST).notExported(STATUS);
       case COOKIE_SECRETS ->
-          new SettingKind(Restore.AS_SAVED, FeatureLevel.FIRST)
+          new SettingKind(Restore.AS_SAVED)
               .audit("the DNS cookie secret was renewed", "")
               .notExported(GENERATED);
       case PLACED_GROUP ->
-          new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
+          new SettingKind(Restore.NEVER)
               .named(name -> name.matches("[1-9][0-9]{0,2}"))
               .audit((_, now) -> SettingTexts.group(now), "")
               .notExported(OF_NODES);
       case PLACED_ZONE ->
-          new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
+          new SettingKind(Restore.NEVER)
               .named(SettingKinds::isZone)
               .ownedBy(SettingKey::getName, Lifetime.INDEPENDENT)
               .audit((_, now) -> SettingTexts.placed(now), SettingTexts::unplaced)
               .notExported(OF_NODES);
       case LOST_ZONE ->
-          new SettingKind(Restore.AS_SAVED, FeatureLevel.LOST_ZONES)
+          new SettingKind(Restore.AS_SAVED)
               .named(SettingKinds::isZone)
               .ownedBy(SettingKey::getName, Lifetime.UNTIL_CREATED)
               .audit("zone %s was lost with its placement group", "")
               .notExported(STATUS);
       // A restored zone is as incomplete as it was when it was saved.
       case RESERVED_ZONE ->
-          new SettingKind(Restore.AS_SAVED, FeatureLevel.MANAGED_SCOPES)
+          new SettingKind(Restore.AS_SAVED)
               .named(SettingKinds::isZone)
               .ownedBy(SettingKey::getName, Lifetime.INDEPENDENT)
               .affects(Effect.ACCESS)
               .audit("zone %s is reserved", "zone %s is no longer reserved")
               .notExported(STATUS);
       case IGNORED_RECORDS ->
-          new SettingKind(Restore.AS_SAVED, FeatureLevel.MANAGED_SCOPES)
+          new SettingKind(Restore.AS_SAVED)
               .named(SettingKinds::isZone)
               .ownedBy(SettingKey::getName, Lifetime.ENDS_WITH_ZONE)
               .audit(
@@ -181,7 +180,7 @@ public final class SettingKinds {
                   _ -> AccessRole.RESTRICTS,
                   AccessWidening.NEVER);
       case DELEGATION ->
-          new SettingKind(Restore.AS_SAVED, FeatureLevel.DELEGATIONS)
+          new SettingKind(Restore.AS_SAVED)
               .named(SettingKinds::isZone)
               .ownedBy(SettingKey::getName, Lifetime.RETAINED)
               .affects(Effect.EDITS)
@@ -192,7 +191,7 @@ public final class SettingKinds {
                   _ -> AccessRole.PERMITS,
                   AccessWidening.NEVER);
       case BACKUP_RECIPIENT ->
-          new SettingKind(Restore.REVOCABLE, FeatureLevel.FIRST)
+          new SettingKind(Restore.REVOCABLE)
               .audit("backup recipient %s added", "backup recipient %s removed")
               .exported(
                   SettingExports::recipient,
@@ -200,17 +199,14 @@ public final class SettingKinds {
                   _ -> AccessRole.PERMITS,
                   AccessWidening.UNLESS_REMOVED);
       case BACKUP_SIGNER ->
-          new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
-              .audit(SettingTexts::backupSigner, "")
-              .notExported(OF_CA);
-      case VAULT_STATE ->
-          new SettingKind(Restore.NEVER, FeatureLevel.VAULT_STATES).notExported(STATUS);
+          new SettingKind(Restore.NEVER).audit(SettingTexts::backupSigner, "").notExported(OF_CA);
+      case VAULT_STATE -> new SettingKind(Restore.NEVER).notExported(STATUS);
       case BACKUP_DRILL ->
-          new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
+          new SettingKind(Restore.NEVER)
               .audit("a restore from the backups was tested", "")
               .notExported(STATUS);
       case TSIG_KEY ->
-          new SettingKind(Restore.REVOCABLE, FeatureLevel.FIRST)
+          new SettingKind(Restore.REVOCABLE)
               .audit(SettingTexts::key, "TSIG key %s deleted")
               .exported(
                   SettingExports::key,
@@ -218,7 +214,7 @@ public final class SettingKinds {
                   _ -> AccessRole.USED_BY_SETTINGS,
                   AccessWidening::replacesSecret);
       case GRANT ->
-          new SettingKind(Restore.REVOCABLE, FeatureLevel.TRANSFERS)
+          new SettingKind(Restore.REVOCABLE)
               .named(name -> name.matches("[1-9][0-9]{0,8}"))
               .affects(Effect.ACCESS)
               .refersTo(
@@ -232,7 +228,7 @@ public final class SettingKinds {
               .exported(
                   SettingExports::grant, _ -> "grant", AccessRole::ofGrant, AccessWidening::grant);
       case SECONDARY ->
-          new SettingKind(Restore.AS_SAVED, FeatureLevel.TRANSFERS)
+          new SettingKind(Restore.AS_SAVED)
               .refersTo(
                   withName("secondary %s"),
                   SettingKinds::secondaryKeys,
@@ -244,7 +240,7 @@ public final class SettingKinds {
                   _ -> AccessRole.PERMITS,
                   AccessWidening.UNLESS_REMOVED);
       case AUTO_PRIMARY ->
-          new SettingKind(Restore.REVOCABLE, FeatureLevel.HTTP)
+          new SettingKind(Restore.REVOCABLE)
               .audit("autoprimary %s added", "autoprimary %s removed")
               .exported(
                   SettingExports::autoPrimary,
@@ -252,7 +248,7 @@ public final class SettingKinds {
                   _ -> AccessRole.PERMITS,
                   AccessWidening.UNLESS_REMOVED);
       case VIEW ->
-          new SettingKind(Restore.REVOCABLE, FeatureLevel.VIEWS)
+          new SettingKind(Restore.REVOCABLE)
               .affects(Effect.ACCESS)
               .refersTo(
                   withName("view %s"),
@@ -265,7 +261,7 @@ public final class SettingKinds {
                   _ -> AccessRole.SELECTS_CLIENTS,
                   AccessWidening.ALWAYS);
       case PRIVATE_ZONE ->
-          new SettingKind(Restore.SAVED_OR_NEWEST, FeatureLevel.VIEWS)
+          new SettingKind(Restore.SAVED_OR_NEWEST)
               .named(SettingKinds::isZone)
               .ownedBy(SettingKey::getName, Lifetime.INDEPENDENT)
               .affects(Effect.ACCESS)
@@ -276,7 +272,7 @@ public final class SettingKinds {
                   _ -> AccessRole.RESTRICTS,
                   AccessWidening.IF_REMOVED);
       case ZONE_METADATA ->
-          new SettingKind(Restore.REVOCABLE, FeatureLevel.HTTP)
+          new SettingKind(Restore.REVOCABLE)
               .ownedBy(SettingKey::getName, Lifetime.ENDS_WITH_ZONE)
               .affects(Effect.ACCESS)
               .refersTo(withName("zone %s"), SettingKinds::metadataKeys, _ -> List.of())
@@ -292,7 +288,7 @@ public final class SettingKinds {
                   AccessRole::ofMetadata,
                   AccessWidening::metadata);
       case FOLLOWED_ZONE ->
-          new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
+          new SettingKind(Restore.NEVER)
               .ownedBy(SettingKey::getName, Lifetime.INDEPENDENT)
               .audit(
                   (_, now) ->
@@ -301,7 +297,7 @@ public final class SettingKinds {
                   "zone %s is no longer loaded from a file")
               .notExported(OF_NODES);
       case PRIMARY_SOURCE ->
-          new SettingKind(Restore.AS_SAVED, FeatureLevel.TRANSFERS)
+          new SettingKind(Restore.AS_SAVED)
               .ownedBy(SettingKey::getName, Lifetime.INDEPENDENT)
               .affects(Effect.EDITS)
               .refersTo(
@@ -315,7 +311,7 @@ public final class SettingKinds {
                   _ -> AccessRole.PERMITS,
                   AccessWidening.UNLESS_REMOVED);
       case FOLLOWED_CATALOG ->
-          new SettingKind(Restore.AS_SAVED, FeatureLevel.TRANSFERS)
+          new SettingKind(Restore.AS_SAVED)
               .named(SettingKinds::isZone)
               .ownedBy(SettingKey::getName, Lifetime.INDEPENDENT)
               .audit((_, now) -> SettingTexts.catalog(now), "catalog %s is no longer consumed")
@@ -325,7 +321,7 @@ public final class SettingKinds {
                   _ -> AccessRole.PERMITS,
                   AccessWidening.UNLESS_REMOVED);
       case CATALOG_TEMPLATE ->
-          new SettingKind(Restore.AS_SAVED, FeatureLevel.TRANSFERS)
+          new SettingKind(Restore.AS_SAVED)
               .refersTo(
                   withName("catalog template %s"),
                   it -> Stream.of(it.getCatalogTemplate().getKey()),
@@ -339,7 +335,7 @@ public final class SettingKinds {
                   _ -> AccessRole.PERMITS,
                   AccessWidening.UNLESS_REMOVED);
       case OFFERED_CATALOG ->
-          new SettingKind(Restore.AS_SAVED, FeatureLevel.TRANSFERS)
+          new SettingKind(Restore.AS_SAVED)
               .named(SettingKinds::isZone)
               .ownedBy(SettingKey::getName, Lifetime.INDEPENDENT)
               .affects(Effect.EDITS)
@@ -355,7 +351,7 @@ public final class SettingKinds {
                   AccessWidening.ALWAYS);
       // The DS records in the parent zones refer to the newest keys.
       case SIGNED_ZONE ->
-          new SettingKind(Restore.NEWEST, FeatureLevel.SIGNING)
+          new SettingKind(Restore.NEWEST)
               .ownedBy(SettingKey::getName, Lifetime.RETAINED)
               .affects(Effect.EDITS)
               .audit(SettingTexts::signed, "zone %s is no longer signed")
@@ -365,19 +361,19 @@ public final class SettingKinds {
                   _ -> AccessRole.USED_BY_ZONES,
                   AccessWidening.NEVER);
       case PENDING_SIGNING ->
-          new SettingKind(Restore.NEVER, FeatureLevel.DEFAULT_SIGNING)
+          new SettingKind(Restore.NEVER)
               .named(SettingKinds::isZone)
               .ownedBy(SettingKey::getName, Lifetime.INDEPENDENT)
               .audit((_, now) -> SettingTexts.pendingSigning(now), "")
               .notExported(STATUS);
       case DELETED_ZONE_KEYS ->
-          new SettingKind(Restore.NEWEST, FeatureLevel.DNSSEC_SAFETY)
+          new SettingKind(Restore.NEWEST)
               .ownedBy(SettingKey::getName, Lifetime.RETAINED)
               .affects(Effect.EDITS)
               .audit(SettingTexts::retainedKeys, "")
               .notExported(GENERATED);
       case SIGNING_POLICY ->
-          new SettingKind(Restore.NEWEST, FeatureLevel.SIGNING)
+          new SettingKind(Restore.NEWEST)
               .affects(Effect.EDITS)
               .audit("signing policy %s set", "signing policy %s removed")
               .exported(
@@ -386,19 +382,17 @@ public final class SettingKinds {
                   _ -> AccessRole.USED_BY_ZONES,
                   AccessWidening.NEVER);
       case KEY_SEAL ->
-          new SettingKind(Restore.NEWEST, FeatureLevel.SIGNING)
-              .audit(SettingTexts::seal, "")
-              .notExported(GENERATED);
+          new SettingKind(Restore.NEWEST).audit(SettingTexts::seal, "").notExported(GENERATED);
       // A server in maintenance stays there, whatever the restored point in time.
       case TARGET_DRAIN ->
-          new SettingKind(Restore.NEWEST, FeatureLevel.DRAINS)
+          new SettingKind(Restore.NEWEST)
               .ownedBy(SteeringSettings::zone, Lifetime.ENDS_WITH_ZONE)
               .audit(
                   (_, now) -> DrainSettings.describe(now.getTargetDrain()),
                   it -> DrainSettings.subject(it.getTargetDrain()) + " is no longer drained")
               .notExported(STATUS);
       case ZONE_PROTECTION ->
-          new SettingKind(Restore.AS_SAVED, FeatureLevel.GUARDS)
+          new SettingKind(Restore.AS_SAVED)
               .named(SettingKinds::isZone)
               .ownedBy(SettingKey::getName, Lifetime.ENDS_WITH_ZONE)
               .affects(Effect.EDITS)
@@ -416,7 +410,7 @@ public final class SettingKinds {
                   _ -> AccessRole.RESTRICTS,
                   AccessWidening::protection);
       case GUARD_SUSPENSION ->
-          new SettingKind(Restore.NEVER, FeatureLevel.GUARDS)
+          new SettingKind(Restore.NEVER)
               .ownedBy(Protection::zoneOfEvent, Lifetime.ENDS_WITH_ZONE)
               .affects(Effect.EDITS)
               .audit(
@@ -425,15 +419,15 @@ public final class SettingKinds {
               .notExported(STATUS);
       // An earlier certificate might have expired.
       case TLS_CERTIFICATE ->
-          new SettingKind(Restore.NEWEST, FeatureLevel.CERTIFICATES)
+          new SettingKind(Restore.NEWEST)
               .audit(SettingTexts::certificate, "the TLS certificate was removed")
               .notExported(GENERATED);
       case GUARD_REFUSAL ->
-          new SettingKind(Restore.NEVER, FeatureLevel.GUARDS)
+          new SettingKind(Restore.NEVER)
               .ownedBy(Protection::zoneOfEvent, Lifetime.ENDS_WITH_ZONE)
               .notExported(STATUS);
       case POOL, STEERING_POLICY ->
-          new SettingKind(Restore.AS_SAVED, FeatureLevel.STEERING)
+          new SettingKind(Restore.AS_SAVED)
               .ownedBy(SteeringSettings::zone, Lifetime.RETAINED)
               .affects(Effect.EDITS)
               .audit(

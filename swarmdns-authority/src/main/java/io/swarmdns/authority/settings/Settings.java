@@ -270,12 +270,26 @@ public final class Settings {
     return get(Kind.PRIMARY_CONTACT, zone).map(Setting::getPrimaryContact);
   }
 
-  /// Returns the cluster's [FeatureLevel], which determines the features that nodes are allowed to
-  /// use.
+  /// Whether every node of the cluster supports a feature.
+  public boolean supports(Feature feature) {
+    return featureLevel() >= feature.level();
+  }
+
+  /// Whether the cluster still has the level of an older release; see [FeatureLevel#FLOOR].
+  public boolean isBelowFloor() {
+    return featureLevel() < FeatureLevel.FLOOR;
+  }
+
+  /// Returns the cluster's [FeatureLevel]. The first release had level 1, and did not store it.
   public int featureLevel() {
     return get(Kind.FEATURE_LEVEL, SINGLETON)
         .map(Setting::getFeatureLevel)
-        .orElse(FeatureLevel.FIRST);
+        .orElse(nodes().isEmpty() ? FeatureLevel.FLOOR : 1);
+  }
+
+  /// Returns the level for a log entry that is written without a leader.
+  public int offlineFormat() {
+    return Math.max(FeatureLevel.FLOOR, featureLevel());
   }
 
   private SwarmPolicy policy() {

@@ -79,9 +79,6 @@ public final class SourcePlans {
 
   /// `ifurlup()` follows redirects, as in PowerDNS.
   private SteeringPlan withDetails(SteeringPlan lua) {
-    if (settings.settings().featureLevel() < FeatureLevel.DRAINS) {
-      return lua;
-    }
     var pools =
         lua.pools().stream()
             .map(pool -> pool.ownedBy(zones.getFirst()))

@@ -45,11 +45,6 @@ public record SteeringSettings(Settings settings) {
     return steering.all(Kind.POOL).stream().map(steering::pool).toList();
   }
 
-  /// Returns whether a change of this setting can change a plan.
-  public static boolean affectsPlans(SettingKey key) {
-    return isSteering(key) || key.getKind() == Kind.FEATURE_LEVEL;
-  }
-
   public static boolean isSteering(SettingKey key) {
     return KINDS.contains(key.getKind());
   }
@@ -139,8 +134,6 @@ public record SteeringSettings(Settings settings) {
   /// Returns the value of a live pool in these settings.
   public Pool pool(Setting setting) {
     var pool = Objects.requireNonNull(settings.lookup(POOLS).get(setting.getKey()));
-    return settings.featureLevel() < FeatureLevel.DRAINS
-        ? pool
-        : pool.ownedBy(zone(setting.getKey()));
+    return pool.ownedBy(zone(setting.getKey()));
   }
 }

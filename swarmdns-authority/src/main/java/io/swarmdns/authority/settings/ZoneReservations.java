@@ -36,8 +36,8 @@ public record ZoneReservations(Settings settings) {
     return new Problem(
             ProblemKind.ZONE_RESERVED,
             "zone " + zone + " is reserved until swarmctl apply has configured it",
-            Remedy.clause(
-                "repeat an interrupted run, or give it up with: ",
+            Remedy.of(
+                "Repeat an interrupted run, or give it up with: ",
                 ShellCommand.of("swarmctl zone unreserve", zone)))
         .inZone(zone);
   }

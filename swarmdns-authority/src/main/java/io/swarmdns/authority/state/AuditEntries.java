@@ -1,7 +1,6 @@
 package io.swarmdns.authority.state;
 
 import com.google.protobuf.Message;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.SettingKinds;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.AuditEntry;
@@ -41,7 +40,7 @@ final class AuditEntries {
             .setComment(changeset.getComment())
             .setRequestId(changeset.getRequestId());
     changeset.getZonesList().forEach(zone -> audited.addZones(zone(zone)));
-    if (entry.getFormat() >= FeatureLevel.RETENTION_TIME) {
+    if (EntryRules.of(entry).usesRetentionTime()) {
       audited
           .setRoutine(isRoutine(changeset))
           .setEarliestMillis(entry.getDeletionTime().getEarliestMillis());
@@ -80,15 +79,14 @@ final class AuditEntries {
   /// @param before the settings before the change
   static Optional<AuditEntry.Builder> of(
       long index, LogEntry entry, SettingsChange change, Settings before) {
+    boolean namesZones = EntryRules.of(entry).tracksReferences();
     var sentences = new ArrayList<String>();
     var owners = new LinkedHashSet<AuditEntry.Owner>();
     BiConsumer<SettingKey, String> describe =
         (key, sentence) -> {
           sentences.add(sentence);
           var zone = SettingKinds.of(key.getKind()).owningZone(key);
-          if (!sentence.isEmpty()
-              && !zone.isEmpty()
-              && entry.getFormat() >= FeatureLevel.ONE_LIFE_CYCLE) {
+          if (!sentence.isEmpty() && !zone.isEmpty() && namesZones) {
             owners.add(AuditEntry.Owner.newBuilder().setOrigin(zone).build());
           }
         };
@@ -117,13 +115,10 @@ final class AuditEntries {
                 .setNode(change.getNode())
                 .setComment(change.getComment())
                 .setRequestId(change.getRequestId())
-                .setRoutine(entry.getFormat() >= FeatureLevel.RETENTION_TIME && isRoutine(change))
+                .setRoutine(EntryRules.of(entry).usesRetentionTime() && isRoutine(change))
                 .addAllSettings(sentences)
                 .addAllSettingZones(owners)
-                .addAllZoneTrees(
-                    entry.getFormat() >= FeatureLevel.ONE_LIFE_CYCLE
-                        ? zoneTrees(change, before)
-                        : List.of()));
+                .addAllZoneTrees(namesZones ? zoneTrees(change, before) : List.of()));
   }
 
   /// Returns the zones whose terms change. Adding a zone to a secondary server does not concern the

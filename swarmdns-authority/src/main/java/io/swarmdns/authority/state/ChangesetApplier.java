@@ -1,6 +1,5 @@
 package io.swarmdns.authority.state;
 
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.DeletionTime;
 import io.swarmdns.proto.FinishedChangeset;
@@ -58,8 +57,7 @@ final class ChangesetApplier {
   private final Set<VersionStamp> privateVersions = ConcurrentHashMap.newKeySet();
 
   private DeletionTime deletionTime = DeletionTime.getDefaultInstance();
-  private boolean keepsDeleted;
-  private boolean recordsSummaries;
+  private EntryRules rules = EntryRules.of(0);
 
   /// Whether this node proposed the current entry, in which case the entry's zone versions are
   /// already published.
@@ -87,16 +85,15 @@ final class ChangesetApplier {
   /// nodes drop them at the same entry. In older entries, so do deleted zones.
   void begin(LogEntry entry) {
     uploads.expire(entry.getTimeMillis());
-    if (entry.getFormat() < FeatureLevel.RETENTION_TIME) {
-      zones.expire(entry.getTimeMillis());
-    } else {
+    if (EntryRules.of(entry).usesRetentionTime()) {
       uploads.limitTimes(entry.getTimeMillis());
+    } else {
+      zones.expire(entry.getTimeMillis());
     }
     deletionTime = entry.getDeletionTime();
     end(); // clean up, in case the previous entry failed
-    keepsDeleted = entry.getFormat() >= FeatureLevel.DELETED_ZONES_KEPT;
-    recordsSummaries = entry.getFormat() >= FeatureLevel.ZONE_FACTS;
-    if (recordsSummaries) {
+    rules = EntryRules.of(entry);
+    if (rules.recordsSummaries()) {
       for (var changeset : entry.getChangesets().getChangesetsList()) {
         changeset.getZonesList().forEach(this::scanReplacedVersion);
       }
@@ -116,7 +113,7 @@ final class ChangesetApplier {
 
   /// Adds the summaries that must outlast the earlier history records.
   private HistoryRecord withSummaries(io.swarmdns.proto.ZoneResult result, HistoryRecord step) {
-    if (!recordsSummaries) {
+    if (!rules.recordsSummaries()) {
       return step;
     }
     var zone = ZoneMessages.zone(result.getOrigin());
@@ -147,7 +144,7 @@ final class ChangesetApplier {
 
   /// Finishes the current entry, and releases the versions of deleted zones that are not kept.
   void end() {
-    keepsDeleted = false;
+    rules = EntryRules.of(0);
     removed.values().forEach(versions -> versions.forEach(ZoneVersion::release));
     removed.clear();
     replacedVersions.clear();
@@ -155,14 +152,14 @@ final class ChangesetApplier {
   }
 
   private void notePrivate(ZoneId zone, @Nullable ZoneVersion before, @Nullable ZoneVersion after) {
-    if (keepsDeleted && before != null && before.isPrivate()) {
+    if (rules.keepsDeletedZones() && before != null && before.isPrivate()) {
       privateVersions.add(VersionStamp.of(before));
     }
   }
 
   private void retainRemoved(
       ZoneId zone, @Nullable ZoneVersion before, @Nullable ZoneVersion after) {
-    if (keepsDeleted
+    if (rules.keepsDeletedZones()
         && after == null
         && before != null
         && before.recordCount() <= DeletedZoneStore.RECORDS_MAX) {
@@ -303,12 +300,13 @@ final class ChangesetApplier {
       io.swarmdns.proto.ZoneResult result, HistoryRecord step, Settings settings) {
     var zone = ZoneMessages.zone(result.getOrigin());
     var serial = ZoneSerial.newBuilder().setOrigin(zone.toString()).setWarning(result.getWarning());
-    boolean kept = keepsDeleted && !settings.isMoveCopy(zone);
+    boolean kept = rules.keepsDeletedZones() && !settings.isMoveCopy(zone);
     if (result.hasAfter()) {
       if (!kept) {
         zones.forgetDeleted(zone);
       }
-      zones.recordChange(zone, keepsDeleted ? result.getHistoryList() : List.of(), step);
+      zones.recordChange(
+          zone, rules.keepsDeletedZones() ? result.getHistoryList() : List.of(), step);
       return serial
           .setSerial(result.getAfter().getSerial())
           .addAllAliases(writtenAliases(zone, result))

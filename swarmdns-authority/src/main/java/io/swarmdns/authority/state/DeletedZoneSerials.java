@@ -1,6 +1,5 @@
 package io.swarmdns.authority.state;
 
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.DeletedZoneSerial;
 import io.swarmdns.proto.Setting;
@@ -38,12 +37,7 @@ public record DeletedZoneSerials(Settings cluster) {
     return cluster.get(Kind.DELETED_ZONE_SERIAL, zone).map(Setting::getDeletedZoneSerial);
   }
 
-  /// Returns the setting that stores a zone's last serial; empty if older nodes do not support it.
-  public Optional<Setting> setting(int group, DeletedZone deleted) {
-    return Optional.of(setting(group, deleted, deleted.serial()))
-        .filter(_ -> cluster.featureLevel() >= FeatureLevel.ZONE_FACTS);
-  }
-
+  /// Returns the setting that stores a zone's last serial.
   public static Setting setting(int group, DeletedZone deleted, int serial) {
     var last =
         DeletedZoneSerial.newBuilder()

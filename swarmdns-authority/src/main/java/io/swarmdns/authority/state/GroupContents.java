@@ -167,11 +167,6 @@ public abstract sealed class GroupContents permits GroupState {
     return store.hasher();
   }
 
-  /// The cluster's `FeatureLevel`.
-  public int featureLevel() {
-    return cluster.get().featureLevel();
-  }
-
   /// Whether the zone is stored in the replicated log.
   public boolean has(ZoneId zone) {
     return zones.has(zone);

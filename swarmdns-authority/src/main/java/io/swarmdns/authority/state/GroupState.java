@@ -3,6 +3,7 @@ package io.swarmdns.authority.state;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.swarmdns.authority.settings.DelegationSettings;
+import io.swarmdns.authority.settings.Feature;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.SettingReferences;
 import io.swarmdns.authority.settings.Settings;
@@ -85,7 +86,7 @@ public final class GroupState extends GroupContents implements LogStateMachine {
 
   /// The highest [FeatureLevel] of all applied entries. Accessed only by the thread that applies
   /// log entries.
-  private int level = FeatureLevel.FIRST;
+  private int level;
 
   private volatile Optional<EarlyZonePublisher> early = Optional.empty();
   private volatile Optional<IxfrJournalFile> ixfrJournal = Optional.empty();
@@ -283,7 +284,7 @@ public final class GroupState extends GroupContents implements LogStateMachine {
   /// Returns the outcomes that another placement group needs before it receives the requests for
   /// these zones, as one part per log entry.
   public List<MovedOutcomes> outcomesOf(Collection<ZoneId> moved) {
-    return clusterSettings().featureLevel() < FeatureLevel.DRIVEN_MOVES || moved.isEmpty()
+    return !clusterSettings().supports(Feature.DRIVEN_MOVES) || moved.isEmpty()
         ? List.of()
         : ledger.outcomesOf(moved.stream().map(ZoneId::toString).collect(Collectors.toSet()));
   }
@@ -402,7 +403,7 @@ public final class GroupState extends GroupContents implements LogStateMachine {
       case BODY_NOT_SET -> {}
     }
     applier.end();
-    if (level >= FeatureLevel.ONE_HISTORY) {
+    if (EntryRules.of(level).extendsLineage()) {
       lineage.append(index, entry);
     }
   }
@@ -442,7 +443,7 @@ public final class GroupState extends GroupContents implements LogStateMachine {
       return before.get();
     }
     var rejection = SettingsValidator.rejection(settings, change);
-    if (rejection.isEmpty() && entry.getFormat() >= FeatureLevel.ONE_LIFE_CYCLE) {
+    if (rejection.isEmpty() && EntryRules.of(entry).tracksReferences()) {
       var references = new SettingReferences(settings);
       rejection =
           references
@@ -508,13 +509,14 @@ public final class GroupState extends GroupContents implements LogStateMachine {
             .setIndex(position.index())
             .setTerm(position.term())
             .setTimeMillis(position.timeMillis());
-    if (level >= FeatureLevel.ONE_HISTORY) {
+    var rules = EntryRules.of(level);
+    if (rules.extendsLineage()) {
       header.setLineage(lineage());
     }
-    if (level >= FeatureLevel.ONE_LIFE_CYCLE) {
+    if (rules.tracksReferences()) {
       header.setSettingsIndex(settings.order().latest());
     }
-    if (level >= FeatureLevel.DRIVEN_MOVES) {
+    if (rules.recordsLedgerHorizon()) {
       header.setForgottenUntilMillis(ledger.forgottenUntilMillis());
     }
     return SnapshotWriter.freeze(header.build(), settings, ledger, zones, store);
@@ -633,7 +635,7 @@ public final class GroupState extends GroupContents implements LogStateMachine {
     arrivals.reset(0);
     uploads.clear();
     defect = null;
-    level = FeatureLevel.FIRST;
+    level = 0;
     lineage.reset(Lineage.getDefaultInstance());
     setSettings(Settings.EMPTY);
     applyingIndex = -1;

@@ -95,7 +95,7 @@ public final class SnapshotReader implements AutoCloseable {
   }
 
   int level() {
-    return FeatureLevel.of(header.getFormat());
+    return header.getFormat();
   }
 
   Position position() {

@@ -68,7 +68,7 @@ public final class SteeringJob implements GroupEvents.Listener {
   private void onSettingsChanged(Settings now, Set<SettingKey> keys) {
     if (keys.stream()
         .anyMatch(key ->
-            SteeringSettings.affectsPlans(key) || key.getKind() == SettingKey.Kind.TARGET_DRAIN)) {
+            SteeringSettings.isSteering(key) || key.getKind() == SettingKey.Kind.TARGET_DRAIN)) {
       zones.keySet().forEach(this::wake);
     }
   }

@@ -2,7 +2,6 @@ package io.swarmdns.authority.submit;
 
 import io.swarmdns.authority.edit.ZoneCreationChecks;
 import io.swarmdns.authority.settings.DelegationSettings;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.Resigning;
 import io.swarmdns.proto.ImportHeader;
@@ -75,10 +74,7 @@ public final class ImportBase implements AutoCloseable {
     isZoneStream = header.getZoneStream();
     // A restore under another name sets `restore_keys` to false.
     declinesSigning = (header.hasSign() && !header.getSign()) || header.hasRestoreKeys();
-    isRestore =
-        header.hasRestoreKeys()
-            ? header.getRestoreKeys()
-            : header.getFileName().equals("the backup");
+    isRestore = header.getRestoreKeys();
     var restored = keys.restorable().filter(_ -> lease.isEmpty() && isRestore);
     restoresKeys = restored.isPresent();
     isSignedHere =
@@ -136,12 +132,6 @@ public final class ImportBase implements AutoCloseable {
 
   boolean isBasePlanned() {
     return isBasePlanned;
-  }
-
-  /// Whether the leader accepts the override marks of an import. An older leader derives them from
-  /// the differences.
-  static boolean sendsOverrides(GroupState state) {
-    return state.featureLevel() >= FeatureLevel.ONE_LIFE_CYCLE;
   }
 
   /// Whether the import creates a private zone. A restore never publishes a deleted private zone.
@@ -263,7 +253,6 @@ public final class ImportBase implements AutoCloseable {
       var _ =
           SavedZone.noteChanges(current.notes(), text.notes())
               .filter(change -> isZoneStream || NoteRule.KEPT_BY_IMPORT.includes(change.type()))
-              .filter(change -> sendsOverrides(state) || !NoteKind.OVERRIDE.has(change.type()))
               .allMatch(visitor);
     }
   }

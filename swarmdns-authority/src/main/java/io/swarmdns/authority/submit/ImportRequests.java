@@ -221,7 +221,7 @@ record ImportRequests(GroupContext group, ZoneImport.Job job, ImportBase base) {
                     .build())
             .setFileAt(job.fileAt())
             .setFromBackup(job.header().getZoneStream())
-            .setWithOverrides(ImportBase.sendsOverrides(group.state()))
+            .setWithOverrides(true)
             .setLost(job.header().getLost());
     if (job.header().hasJudgedSerial()) {
       request.setJudgedSerial(job.header().getJudgedSerial());

@@ -1,6 +1,5 @@
 package io.swarmdns.authority.submit;
 
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.DeletedZoneSerials;
 import io.swarmdns.proto.PlacedZone;
@@ -91,7 +90,6 @@ public final class OrphanCleaner {
     var own = group.state().settings(); // Only group 0 has signing state.
     own.all(Kind.SIGNED_ZONE).stream()
         .map(setting -> ZoneId.parse(setting.getKey().getName()))
-        .filter(_ -> own.featureLevel() >= FeatureLevel.DNSSEC_SAFETY)
         .filter(zone -> lifetimes.leftoverKeys(own, zone).isPresent())
         .forEach(zone -> found.add(new Orphans.LeftoverKeys(zone)));
     return found;

@@ -92,17 +92,6 @@ public record SettingsWriter(
         setting.equals(now.byKey().get(setting.getKey())) ? Optional.of(change) : Optional.empty();
   }
 
-  /// Throws [FeatureLevelTooLow] unless every node supports the given feature level. This check
-  /// must precede all side effects of a call, because the admin service might repeat the call once
-  /// the level is reached.
-  ///
-  /// @param level the required [io.swarmdns.authority.settings.FeatureLevel]
-  public static void requireLevel(Settings now, int level) {
-    if (now.featureLevel() < level) {
-      throw new FeatureLevelTooLow(level);
-    }
-  }
-
   /// Converts a rejection to the gRPC status exception that fails a call.
   public static StatusRuntimeException failure(Refused refused) {
     var trailers = new Metadata();

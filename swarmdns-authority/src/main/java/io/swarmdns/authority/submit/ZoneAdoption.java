@@ -38,7 +38,7 @@ public record ZoneAdoption(GroupContext group, SecureRandom random) {
       throws InterruptedException {
     var id = zone.id();
     var settings = new SettingsWriter(group.leader(), group.state(), group.log(), random);
-    var refused = new ZoneLifetimes(group, settings).prepareCreation(author, id);
+    var refused = new ZoneLifetimes(group, settings).reconcile(author, id);
     if (refused.isPresent()) {
       return new EditOutcome.Rejected(refused.get());
     }

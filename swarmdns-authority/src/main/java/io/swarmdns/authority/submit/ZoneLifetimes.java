@@ -2,7 +2,6 @@ package io.swarmdns.authority.submit;
 
 import io.swarmdns.authority.settings.DelegationSettings;
 import io.swarmdns.authority.settings.DeletedZoneKeys;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.SettingKind;
 import io.swarmdns.authority.settings.SettingKinds;
 import io.swarmdns.authority.settings.Settings;
@@ -13,7 +12,6 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SteeringSetting.Lifetime;
-import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.Optional;
 import java.util.function.Function;
@@ -35,26 +33,6 @@ public record ZoneLifetimes(GroupContext rootGroup, SettingsWriter settings) {
     var now = rootGroup.state().settings();
     return SettingKinds.dependingOn(now, zone).findAny().isPresent()
         || !new DelegationSettings(now).in(zone).isEmpty();
-  }
-
-  /// Prepares a name for a new zone. Returns the reason if the zone must not be created.
-  public Optional<Refused> prepareCreation(String author, ZoneId zone) throws InterruptedException {
-    var failure = reconcile(author, zone);
-    var now = rootGroup.state().settings();
-    if (failure.isPresent()
-        || now.featureLevel() >= FeatureLevel.DNSSEC_SAFETY
-        || leftoverKeys(now, zone).isEmpty()) {
-      return failure;
-    }
-    return Optional.of(
-        Refusals.of(
-            Refused.Kind.INVALID,
-            zone,
-            "the new zone would be signed with the DNSSEC keys of a deleted zone of this name,"
-                + " because not every node can keep those keys apart",
-            "upgrade all nodes, undelete the zone, or discard the keys with:"
-                + " swarmctl zone unsign --now "
-                + ShellCommand.word(zone)));
   }
 
   /// Gives a deleted zone its keys back, so that the zone is signed from its first version on.
@@ -98,7 +76,7 @@ public record ZoneLifetimes(GroupContext rootGroup, SettingsWriter settings) {
 
   /// Adapts the settings of a name to whether its zone exists. Idempotent. Returns the reason for a
   /// failure.
-  Optional<Refused> reconcile(String author, ZoneId zone) throws InterruptedException {
+  public Optional<Refused> reconcile(String author, ZoneId zone) throws InterruptedException {
     return change(
         author, zone, now -> exists(now, zone) ? supersede(now, zone) : detach(now, zone));
   }
@@ -170,15 +148,12 @@ public record ZoneLifetimes(GroupContext rootGroup, SettingsWriter settings) {
 
   private Optional<SettingsChange.Builder> detach(Settings now, ZoneId zone) {
     var change = SettingsChange.newBuilder();
-    boolean canRetain = now.featureLevel() >= FeatureLevel.DNSSEC_SAFETY;
     leftoverKeys(now, zone)
-        .filter(keys -> canRetain || keys.getSignedZone().getStripping())
-        .ifPresent(keys -> {
-          change.addExpected(keys).addRemove(keys.getKey());
-          if (canRetain) {
-            change.addSet(DeletedZoneKeys.as(Kind.DELETED_ZONE_KEYS, keys));
-          }
-        });
+        .ifPresent(keys ->
+            change
+                .addExpected(keys)
+                .addRemove(keys.getKey())
+                .addSet(DeletedZoneKeys.as(Kind.DELETED_ZONE_KEYS, keys)));
     // Metadata can be set before a zone's first transfer, and for a zone that is served from a
     // file.
     boolean isInUse =

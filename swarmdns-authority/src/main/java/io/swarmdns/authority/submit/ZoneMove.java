@@ -5,7 +5,7 @@ import static io.swarmdns.authority.submit.ZoneMoveCopier.refused;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.leader.LeaderClient;
-import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.Feature;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.PlacedZone;
 import io.swarmdns.proto.Refused;
@@ -269,7 +269,7 @@ public final class ZoneMove {
             .setGroup(source.number())
             .setMovesTo(target)
             .setMove(EditRequest.newId(context.random()));
-    if (context.cluster().featureLevel() >= FeatureLevel.DRIVEN_MOVES) {
+    if (context.cluster().supports(Feature.DRIVEN_MOVES)) {
       move.getDetailsBuilder().setAuthor(author).setImageBytes(source.state().imageBytes(zone));
     }
     return move.build();

@@ -152,10 +152,7 @@ public record ZoneNameRegistry(
     var change = change(edit);
     var lifetimes = lifetimes();
     for (var zone : edit.getRestoresKeys() || edit.getLost() ? List.<ZoneId>of() : change.all()) {
-      var refused =
-          change.created().contains(zone)
-              ? lifetimes.prepareCreation(change.author(), zone)
-              : lifetimes.reconcile(change.author(), zone);
+      var refused = lifetimes.reconcile(change.author(), zone);
       if (refused.isPresent()) {
         return new EditOutcome.Rejected(refused.get());
       }
@@ -418,7 +415,7 @@ public record ZoneNameRegistry(
                 .deletedZone(id)
                 // An earlier deletion must not replace the serial of a later one in another group.
                 .filter(zone -> group.state().deletedSerial(id).equals(Optional.of(zone.serial())))
-                .flatMap(zone -> new DeletedZoneSerials(now).setting(group.number(), zone))
+                .map(zone -> DeletedZoneSerials.setting(group.number(), zone, zone.serial()))
                 .ifPresent(next::addSet);
           });
     }

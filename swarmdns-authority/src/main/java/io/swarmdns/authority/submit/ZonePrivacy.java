@@ -203,9 +203,8 @@ public record ZonePrivacy(GroupContext group, SettingsWriter settings) {
 
   /// Declares a zone private, without marking it. Returns the reason for a failure.
   public Optional<Refused> addSetting(String author, ZoneId zone) throws InterruptedException {
-    var tooEarly = ZoneCreationChecks.levelRejection(cluster(), zone);
-    return tooEarly.isPresent() || cluster().isPrivate(zone)
-        ? tooEarly
+    return cluster().isPrivate(zone)
+        ? Optional.empty()
         : commit(author, zone, SettingsChange.newBuilder().addSet(setting(zone)));
   }
 

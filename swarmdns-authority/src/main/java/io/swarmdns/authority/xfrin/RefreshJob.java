@@ -7,7 +7,6 @@ import io.swarmdns.authority.client.TargetServer;
 import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.authority.guard.EffectText;
 import io.swarmdns.authority.jobs.JobContext;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Guard;
 import io.swarmdns.authority.state.ChangeSources;
 import io.swarmdns.authority.submit.GroupContext;
@@ -149,8 +148,7 @@ record RefreshJob(
   /// transfer can shorten the running timer (RFC 7314 §4).
   private long expiryMillis(
       ZoneId zone, PrimaryContact before, Outcome.Current current, long nowMillis) {
-    if (current.expireSeconds().isEmpty()
-        || context.cluster().featureLevel() < FeatureLevel.ZONE_FACTS) {
+    if (current.expireSeconds().isEmpty()) {
       return 0;
     }
     long end = nowMillis + 1_000 * current.expireSeconds().getAsLong();

@@ -108,7 +108,7 @@ public final class RefusedNotifies {
         var time = refusal.getValue().truncatedTo(ChronoUnit.SECONDS);
         var message = "a NOTIFY for %s from %s was refused at %s".formatted(zone, sender, time);
         warnings.add(
-            Problem.unlisted("notify-refused", message, Remedy.afterColon(reason(zone, sender)))
+            Problem.unlisted("notify-refused", message + ": " + reason(zone, sender), Remedy.NONE)
                 .inZone(zone));
       }
     }

@@ -5,13 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.health.SteeringDeriver;
 import io.swarmdns.authority.health.Verdict;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.AliasStep;
 import io.swarmdns.authority.state.ZoneTargetLookup;
-import io.swarmdns.proto.Setting;
-import io.swarmdns.proto.SettingKey;
-import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
@@ -108,17 +104,6 @@ final class AliasUpdateTest {
     assertEquals(Set.of(), storedHealth());
   }
 
-  private void upgrade() {
-    settings =
-        settings.with(
-            SettingsChange.newBuilder()
-                .addSet(
-                    Setting.newBuilder()
-                        .setKey(Settings.key(SettingKey.Kind.FEATURE_LEVEL, Settings.SINGLETON))
-                        .setFeatureLevel(FeatureLevel.DRAINS))
-                .build());
-  }
-
   private static AliasStep.Found found(Map<Integer, String> errors, String... addresses) {
     return new AliasStep.Found(
         Stream.of(addresses)
@@ -141,7 +126,6 @@ final class AliasUpdateTest {
 
   @Test
   void aFamilyIsUnresolvedUntilItsFirstLookupSucceeds() {
-    upgrade();
     var partial = found(Map.of(RrType.AAAA, "SERVFAIL"), "192.0.2.1");
     assertEquals(AliasFamilies.TYPES, unresolved());
     update(partial, _ -> Verdict.UP);
@@ -153,7 +137,6 @@ final class AliasUpdateTest {
 
   @Test
   void steeredHostsKeepTheirWeightsAndTheirLastAddresses() {
-    upgrade();
     var hosts = LuaScript.translate(RrType.CNAME, "pickwrandom({{9, 'a.test.'}, {1, 'b.test.'}})");
     var a = DomainName.parse("a.test.");
     var steps =
@@ -186,7 +169,6 @@ final class AliasUpdateTest {
 
   @Test
   void aMissingResultCausesNeitherFailoverNorFailback() {
-    upgrade();
     Function<String, SteeringPlan> main =
         targets ->
             LuaScript.translate(RrType.A, "ifportup(80, {{" + targets + "}, {'192.0.2.9'}})");

@@ -13,11 +13,9 @@ import io.swarmdns.authority.dnssec.DnssecOperations.KeyRole;
 import io.swarmdns.authority.dnssec.keys.ZoneKeySealer;
 import io.swarmdns.authority.dnssec.keys.ZoneKeys;
 import io.swarmdns.authority.dnssec.operator.SigningPolicyCheck;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.TestSettings;
 import io.swarmdns.proto.Setting;
-import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;
 import io.swarmdns.proto.SigningKey.Stage;
@@ -79,7 +77,6 @@ class ImportedKeysTest {
   private final SecureRandom random = new SeededSecureRandom(1);
   private final ZoneKeySealer sealer = new ZoneKeySealer(() -> Optional.of(new byte[32]), random);
   private final Setting seal = sealer.newSeal().orElseThrow();
-  private int level = FeatureLevel.DNSSEC_SAFETY;
   private final ZoneKeyGenerator generator =
       new ZoneKeyGenerator(this::settings, sealer, clock, random);
   private final ZoneStore store = new ZoneStore(hasher, new ZoneChecks(hasher));
@@ -110,9 +107,7 @@ class ImportedKeysTest {
   }
 
   private Settings settings() {
-    var key = Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON);
-    return TestSettings.of(
-        List.of(seal, Setting.newBuilder().setKey(key).setFeatureLevel(level).build()));
+    return TestSettings.of(List.of(seal));
   }
 
   private SigningPlan plan(List<Key> published, List<Key> keySigners, List<Key> zoneSigners) {
@@ -353,19 +348,6 @@ class ImportedKeysTest {
     var other = generator.initialKeys(ZONE, "", generator.seal());
     var refused = assertThrows(IllegalArgumentException.class, () -> keys.requireSameKeys(other));
     assertTrue(String.valueOf(refused.getMessage()).contains("swarmctl zone unsign"));
-  }
-
-  @Test
-  void olderNodesNeverGetFieldsThatTheyWouldIgnore() {
-    level = FeatureLevel.DNSSEC_SAFETY - 1;
-    var usual = newKey(P256, 257);
-    sign(List.of(usual), List.of(usual), List.of(usual));
-    var zone = store(match(usual).withParentDs(ds(usual)));
-    assertFalse(zone.getImportedChain());
-    assertEquals(0, zone.getParentDsCount() + zone.getKeys(0).getFlags());
-    var odd = newKey(P256, 256);
-    sign(List.of(odd), List.of(odd), List.of(odd));
-    assertThrows(IllegalArgumentException.class, () -> store(match(odd)));
   }
 
   @Test

@@ -34,8 +34,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests what a key rollover waits for, with the real signing job in virtual time.
 class RolloverWaitTest {
@@ -57,22 +55,18 @@ class RolloverWaitTest {
   private final RolloverSimCluster cluster =
       new RolloverSimCluster(new Random(1), new FakeParentServer(() -> otherOperatorsKeys, DAY));
 
-  private void sign(int level) throws InterruptedException {
-    cluster.setFeatureLevel(level);
+  private void sign() throws InterruptedException {
+    cluster.setFeatureLevel(FeatureLevel.CURRENT);
     cluster.create(TEXT.formatted(1, TTL));
     cluster.policy(policy(TTL));
     cluster.operations().sign(ADMIN, ZONE, "", Optional.empty());
   }
 
-  private void establish(int level) throws InterruptedException {
-    sign(level);
+  private void establish() throws InterruptedException {
+    sign();
     run(HOUR);
     cluster.operations().confirmDs(ADMIN, ZONE);
     run(HOUR);
-  }
-
-  private void establish() throws InterruptedException {
-    establish(FeatureLevel.CURRENT);
   }
 
   private static SigningPolicy policy(int keyTtl) {
@@ -147,16 +141,15 @@ class RolloverWaitTest {
     assertEquals(ONE_ZSK, zsks());
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {FeatureLevel.RECOVERY, FeatureLevel.DNSSEC_SAFETY})
-  void theOldZskOutlastsATtlThatNoLeaderSaw(int level) throws InterruptedException {
-    establish(level);
+  @Test
+  void theOldZskOutlastsATtlThatNoLeaderSaw() throws InterruptedException {
+    establish();
     setTtl(DAY);
     setTtl(TTL);
     cluster.changeLeader();
     roll(KeyRole.ZSK);
     assertWaits(OLD_ZSK_STAYS, DAY);
-    assertEquals(level == FeatureLevel.DNSSEC_SAFETY, setting().getPropagatedMillis() > 0);
+    assertTrue(setting().getPropagatedMillis() > 0);
   }
 
   @Test
@@ -206,10 +199,9 @@ class RolloverWaitTest {
     assertWaits(NEW_ZSK_WAITS, DAY / 2);
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {FeatureLevel.RECOVERY, FeatureLevel.DNSSEC_SAFETY})
-  void theFirstDsWaitsFromWhenTheZoneIsSigned(int level) throws InterruptedException {
-    sign(level);
+  @Test
+  void theFirstDsWaitsFromWhenTheZoneIsSigned() throws InterruptedException {
+    sign();
     stayLeaderless(3 * DAY);
     run(PROPAGATION + TTL - 1);
     assertEquals("COMING", ksks());
@@ -235,7 +227,7 @@ class RolloverWaitTest {
 
   @Test
   void theFirstDsWaitsForTheLongestTtlExceptThatOfGlue() throws InterruptedException {
-    sign(FeatureLevel.CURRENT);
+    sign();
     setTtl(3 * HOUR);
     cluster.edit(
         List.of(
@@ -249,7 +241,7 @@ class RolloverWaitTest {
 
   @Test
   void theFirstDsWaitsForATtlThatWasLoweredBeforeSigning() throws InterruptedException {
-    sign(FeatureLevel.CURRENT);
+    sign();
     setTtl(3 * HOUR);
     setTtl(TTL);
     var wait = assertFirstDsIsPunctual(3 * HOUR);
@@ -259,7 +251,7 @@ class RolloverWaitTest {
 
   @Test
   void theFirstDsWaitsForALongerDnskeyTtl() throws InterruptedException {
-    sign(FeatureLevel.CURRENT);
+    sign();
     cluster.policy(policy(3 * HOUR));
     assertEquals(3 * HOUR, assertFirstDsIsPunctual(3 * HOUR).getDnskeyTtlSeconds());
   }
@@ -308,16 +300,6 @@ class RolloverWaitTest {
     assertEquals(List.of(), clusterWarnings());
     run(HOUR);
     assertEquals(ONE_ZSK, zsks());
-  }
-
-  @Test
-  void aPartitionedNodeAlsoBlocksBeforeAllNodesAreUpgraded() throws InterruptedException {
-    establish(FeatureLevel.RECOVERY);
-    cluster.setPartitioned(true);
-    roll(KeyRole.ZSK);
-    run(3 * HOUR);
-    assertEquals(NEW_ZSK_WAITS, zsks());
-    assertEquals(List.of(), setting().getLaggingServersList());
   }
 
   @Test

@@ -52,12 +52,6 @@ final class SingleNodeGroup {
     }
   }
 
-  /// Returns the feature level in the settings, or the current level if the test has set none.
-  private static int level(GroupState state) {
-    int level = state.settings().featureLevel();
-    return level == FeatureLevel.FIRST ? FeatureLevel.CURRENT : level;
-  }
-
   static GroupContext create(NameHash hasher, InstantSource clock, long number) {
     var store = new ZoneStore(hasher, new ZoneChecks(hasher));
     var own = new ProposedVersions(store);
@@ -67,7 +61,8 @@ final class SingleNodeGroup {
         new ChangesetParser(
             new ZoneTextLoader(hasher, clock), state::deletedSerial, store::serialAfter);
     var editor =
-        new Editor(state, own, log, new SerialExecutor(), clock, () -> number, () -> level(state));
+        new Editor(
+            state, own, log, new SerialExecutor(), clock, () -> number, () -> FeatureLevel.CURRENT);
     var memory = new MemoryAdmission(MemoryMonitor.INSTANCE, List::of);
     var uploader = new Uploader(editor, parser, state, hasher, Runnable::run, memory);
     var board = new ProgressTracker();

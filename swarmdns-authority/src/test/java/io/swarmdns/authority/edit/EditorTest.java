@@ -13,15 +13,18 @@ import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.authority.state.RequestLedger;
 import io.swarmdns.proto.Changeset;
+import io.swarmdns.proto.EnrolledNode;
 import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.Operations;
 import io.swarmdns.proto.PlacedZone;
 import io.swarmdns.proto.RRsetText;
 import io.swarmdns.proto.Refused;
+import io.swarmdns.proto.Role;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SubmitRequest;
+import io.swarmdns.proto.UploadPart;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneText;
 import io.swarmdns.raft.log.LogHealth;
@@ -31,9 +34,7 @@ import io.swarmdns.raft.log.LogStatus;
 import io.swarmdns.raft.log.OutcomeUnknownException;
 import io.swarmdns.raft.log.StubLog;
 import io.swarmdns.zone.check.ZoneTextLoader;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
-import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneValidator;
@@ -73,15 +74,9 @@ final class EditorTest {
           state::deletedSerial,
           store::serialAfter);
   private Instant now = Instant.parse("2026-03-01T12:00:00Z");
+  private int level = FeatureLevel.CURRENT;
   private final Editor editor =
-      new Editor(
-          state,
-          proposedVersions,
-          log,
-          Runnable::run,
-          () -> now,
-          () -> 7,
-          () -> FeatureLevel.CURRENT);
+      new Editor(state, proposedVersions, log, Runnable::run, () -> now, () -> 7, () -> level);
   private long requests;
   private long nanos;
   private final StallDetector detector = new StallDetector(editor, () -> nanos);
@@ -202,6 +197,30 @@ final class EditorTest {
     assertCommitted(edit(creation(), ByteString.EMPTY));
   }
 
+  private CompletableFuture<EditOutcome> set(Kind kind, Setting.Builder setting) {
+    setting.setKey(Settings.key(kind, kind == Kind.NODE ? "n2" : Settings.SINGLETON));
+    return editor.submit(
+        SettingsChange.newBuilder().setRequestId(requestId()).addSet(setting).build());
+  }
+
+  @Test
+  void belowTheFloorOnlyTheNodesAndTheLevelChange() throws ChangesetRefused {
+    level = FeatureLevel.FLOOR - 1;
+    var retryable = Refused.Kind.NO_LEADER;
+    assertEquals(retryable, refusal(edit(anotherAddress(), ByteString.EMPTY)));
+    assertEquals(retryable, refusal(editor.submit(UploadPart.getDefaultInstance())));
+    assertEquals(retryable, refusal(place(PlacedZone.newBuilder().setGroup(2))));
+    var expiry = SettingsChange.newBuilder().setRequestId(requestId()).setTimesOnly(true);
+    assertEquals(retryable, refusal(editor.submit(expiry.build())));
+
+    var node = EnrolledNode.newBuilder().setRole(Role.PRIMARY);
+    assertCommitted(set(Kind.NODE, Setting.newBuilder().setNode(node)));
+    assertCommitted(
+        set(Kind.FEATURE_LEVEL, Setting.newBuilder().setFeatureLevel(FeatureLevel.FLOOR)));
+    level = FeatureLevel.FLOOR;
+    assertCommitted(edit(anotherAddress(), ByteString.EMPTY));
+  }
+
   /// Otherwise the log could contain an edit after a settings change that forbids the edit.
   @Test
   void anEditWaitsForEarlierSettingsChanges() throws ChangesetRefused {
@@ -268,16 +287,6 @@ final class EditorTest {
     assertTrue(assertInstanceOf(EditOutcome.Committed.class, outcome.join()).repeated());
   }
 
-  private void setFeatureLevel(int level) {
-    var setting =
-        Setting.newBuilder()
-            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))
-            .setFeatureLevel(level);
-    assertCommitted(
-        editor.submit(
-            SettingsChange.newBuilder().setRequestId(requestId()).addSet(setting).build()));
-  }
-
   /// Submits a copy of an UPDATE that adds an address, if the name `www` exists.
   private CompletableFuture<EditOutcome> forwardedCopy(ByteString request, long fenceIndex)
       throws ChangesetRefused {
@@ -302,29 +311,7 @@ final class EditorTest {
   }
 
   @Test
-  void aHistoryFromBeforeFeatureLevel13LacksTheNewFieldsAndCanBeUndone() throws ChangesetRefused {
-    setFeatureLevel(FeatureLevel.DYNAMIC_HISTORY - 1);
-    assertCommitted(edit(anotherAddress(), ByteString.EMPTY));
-    var takeover = anotherAddress();
-    takeover.getOperationsBuilder().setDynamic(true);
-    assertCommitted(edit(takeover, ByteString.EMPTY));
-    var old = state.lastChange(ZoneId.parse(ZONE)).orElseThrow();
-    assertFalse(old.hasDynamic());
-    assertFalse(old.getChanges().getChangesList().stream().anyMatch(it -> it.hasWasDynamic()));
-
-    setFeatureLevel(FeatureLevel.DYNAMIC_HISTORY);
-    var undoLast = ZoneEdit.newBuilder().setUndoLast(true);
-    assertEquals(Refused.Kind.PRECONDITION, refusal(edit(undoLast, ByteString.EMPTY)));
-    assertCommitted(edit(ZoneEdit.newBuilder().setUndo(2), ByteString.EMPTY));
-    assertCommitted(edit(undoLast, ByteString.EMPTY));
-    try (var zone = state.lease(ZoneId.parse(ZONE)).orElseThrow()) {
-      assertTrue(zone.get().updated().contains(DomainName.parse("www." + ZONE), RrType.A));
-    }
-  }
-
-  @Test
   void aLateCopyIsRejectedAfterItsOutcomeWasForgotten() throws ChangesetRefused {
-    setFeatureLevel(FeatureLevel.HEDGED_UPDATES);
     var request = requestId();
     long fence = state.visibleIndex();
     assertEquals(Refused.Kind.PRECONDITION, refusal(forwardedCopy(request, fence)));
@@ -340,7 +327,6 @@ final class EditorTest {
   /// A restarted node, and a follower that has received a snapshot, can become the leader.
   @Test
   void aLoggedRejectionSurvivesASnapshot() throws ChangesetRefused, IOException {
-    setFeatureLevel(FeatureLevel.HEDGED_UPDATES);
     var request = requestId();
     long fence = state.visibleIndex();
     assertEquals(Refused.Kind.PRECONDITION, refusal(forwardedCopy(request, fence)));
@@ -358,7 +344,6 @@ final class EditorTest {
 
   @Test
   void aFenceIsValidIfOnlyEarlierOutcomesWereForgotten() throws ChangesetRefused {
-    setFeatureLevel(FeatureLevel.HEDGED_UPDATES);
     long fence = state.visibleIndex();
     now = now.plusMillis(RequestLedger.RETENTION_MILLIS + 1);
     assertCommitted(setAddress(requestId(), "192.0.2.2", now));
@@ -368,7 +353,6 @@ final class EditorTest {
   /// The zone may have been in another placement group, which has applied the UPDATE.
   @Test
   void aLateCopyIsRejectedAfterTheZoneHasLeftAndReturned() throws ChangesetRefused {
-    setFeatureLevel(FeatureLevel.HEDGED_UPDATES);
     long fence = state.visibleIndex();
     assertCommitted(edit(ZoneEdit.newBuilder().setRemove(true), ByteString.EMPTY));
     assertCommitted(edit(creation(), ByteString.EMPTY));
@@ -391,22 +375,12 @@ final class EditorTest {
 
   @Test
   void aFenceFromAnotherLogIsRejected() throws ChangesetRefused {
-    setFeatureLevel(FeatureLevel.HEDGED_UPDATES);
     assertEquals(
         Refused.Kind.EXPIRED, refusal(forwardedCopy(requestId(), state.visibleIndex() + 1)));
   }
 
   @Test
-  void noRejectionIsLoggedWhileANodeCouldNotReadIt() throws ChangesetRefused {
-    setFeatureLevel(FeatureLevel.HEDGED_UPDATES - 1);
-    long index = state.visibleIndex();
-    assertEquals(Refused.Kind.EXPIRED, refusal(forwardedCopy(requestId(), index)));
-    assertEquals(index, state.visibleIndex());
-  }
-
-  @Test
   void aRejectionIsLoggedOnlyAfterTheEntriesInFlight() throws ChangesetRefused {
-    setFeatureLevel(FeatureLevel.HEDGED_UPDATES);
     var other =
         Changeset.newBuilder()
             .setRequestId(requestId())

@@ -1,6 +1,7 @@
 package io.swarmdns.authority.leader;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
@@ -213,6 +214,13 @@ final class LeaderClientTest {
   void theLeadersReplyIsTheOutcome() throws Exception {
     assertEquals(DONE, outcome(DONE));
     assertEquals(OVERLOADED, outcome(OVERLOADED));
+  }
+
+  @Test
+  void belowTheFloorNoEditReachesTheLeader() throws Exception {
+    client.setFeatureLevel(() -> FeatureLevel.FLOOR - 1);
+    var rejected = assertInstanceOf(EditOutcome.Rejected.class, outcome());
+    assertTrue(rejected.text().contains("no changes at feature level 12"), rejected.text());
   }
 
   @Test

@@ -117,7 +117,8 @@ final class UploadStreamTest {
         new ChangesetParser(
             new ZoneTextLoader(hasher, clock), state::deletedSerial, store::serialAfter);
     var editor =
-        new Editor(state, proposedVersions, log, serial, clock, () -> 7, () -> FeatureLevel.FIRST);
+        new Editor(
+            state, proposedVersions, log, serial, clock, () -> 7, () -> FeatureLevel.CURRENT);
     var memory = new MemoryAdmission(MemoryMonitor.INSTANCE, List::of);
     uploader = new Uploader(editor, parser, state, hasher, workers, memory);
     server =

@@ -1,11 +1,8 @@
 package io.swarmdns.authority.placement;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.settings.FeatureLevel;
-import io.swarmdns.authority.settings.MetadataEntries;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.ZonePrivacy;
 import io.swarmdns.proto.Grant;
@@ -15,8 +12,6 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -39,34 +34,9 @@ class LostZoneNamesTest {
         marks.stream().map(mark -> mark.getKey().getName()).sorted().toList());
   }
 
-  @Test
-  void olderNodesReceiveNoMarks() {
-    var lost = new LostZoneNames(olderCluster(updateGrant("own.test..lab")), LOST);
-
-    assertEquals(Optional.empty(), lost.obstacle(_ -> true));
-    assertEquals(List.of(), lost.release().getSetList());
-    assertEquals(3, lost.release().getRemoveCount());
-  }
-
-  @Test
-  void withOlderNodesNoParentZoneMayAcceptUpdates() {
-    var metadata =
-        MetadataEntries.setting(PARENT, Map.of(MetadataEntries.UPDATE_KEYS, List.of("dhcp")));
-    for (var permission : List.of(updateGrant("."), updateGrant("test."), metadata)) {
-      var lost = new LostZoneNames(olderCluster(permission), LOST);
-
-      var reason = lost.obstacle(PARENT::equals).orElseThrow();
-      assertTrue(reason.contains("private.test. could reach test."), reason);
-      assertEquals(Optional.empty(), lost.obstacle(_ -> false));
-    }
-  }
-
   private static Settings olderCluster(Setting... others) {
     var settings = new ArrayList<>(List.of(others));
-    settings.add(
-        setting(Kind.FEATURE_LEVEL, Settings.SINGLETON)
-            .setFeatureLevel(FeatureLevel.LOST_ZONES - 1)
-            .build());
+    settings.add(setting(Kind.FEATURE_LEVEL, Settings.SINGLETON).setFeatureLevel(10).build());
     settings.add(ZonePrivacy.setting(ZoneId.parse("private.test.")));
     LOST.forEach(zone -> settings.add(placed(zone, "")));
     return Settings.of(settings);

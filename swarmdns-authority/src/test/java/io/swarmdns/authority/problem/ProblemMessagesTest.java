@@ -11,8 +11,10 @@ import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/// Fixes the released forms of a problem.
+/// Fixes the messages that carry a problem.
 class ProblemMessagesTest {
   private static NodeMetadata node(String name, NodeTrouble.Builder trouble) {
     return NodeMetadata.newBuilder().setName(name).addTroubles(trouble).build();
@@ -34,7 +36,7 @@ class ProblemMessagesTest {
             .since(7_000);
     var text = "no space. None. Free some. Then wait";
     var sent =
-        trouble("full", text).setSubject("group 1").setRemedyLength(20).setSinceMillis(7_000);
+        trouble("disk-full", text).setSubject("group 1").setRemedyLength(20).setSinceMillis(7_000);
     assertEquals(sent.build(), ProblemMessages.toGossip(problem));
 
     var received = received(sent);
@@ -64,41 +66,37 @@ class ProblemMessagesTest {
             .setManualSection("disk-failures-and-snapshots")
             .build();
     assertEquals(listed, ProblemMessages.toClusterProblem(received));
-    assertEquals(
-        received.withReleasedCode("disk-full"), ProblemMessages.fromClusterProblem(listed));
+    assertEquals(received, ProblemMessages.fromClusterProblem(listed));
   }
 
   @Test
-  void aRemedyThatContinuesTheMessageIsListedAsPartOfIt() {
-    var remedy = Remedy.clause("see ", ShellCommand.of("swarmctl catalog show", "a b"));
+  void theRemedyIsSeparateFromTheMessage() {
+    var remedy = Remedy.of("See ", ShellCommand.of("swarmctl catalog show", "a b"));
     var problem =
         new Problem(ProblemKind.CATALOG, "not applied", remedy).inZone(ZoneId.parse("a."));
-    var text = "not applied; see swarmctl catalog show 'a b'";
 
-    assertEquals(text, ProblemMessages.toSentence(problem));
     assertEquals(
-        StatusWarning.newBuilder().setCode("catalog").setZone("a.").setText(text).build(),
-        ProblemMessages.toWarning(problem));
+        "not applied. See swarmctl catalog show 'a b'", ProblemMessages.toSentence(problem));
     var listed = ProblemMessages.toClusterProblem(problem);
-    assertEquals(text, listed.getMessage());
-    assertEquals(ProblemKind.CATALOG.remedy(), listed.getRemedy());
+    assertEquals("not applied", listed.getMessage());
+    assertEquals("See swarmctl catalog show 'a b'", listed.getRemedy());
     assertEquals("zone a.", listed.getSubject());
   }
 
-  @Test
-  void theKindsRemedyIsRecognizedInTheTextOfAnOlderNode() {
-    var problem = received(trouble("restart-pending", "changed. Restart the node"));
-    assertEquals("changed", ProblemMessages.toClusterProblem(problem).getMessage());
-    assertEquals("changed. Restart the node", ProblemMessages.toWarning(problem).getText());
-    assertEquals("", ProblemMessages.toWarning(problem).getRemedy());
-  }
-
-  @Test
-  void anotherUnmarkedRemedyStaysInTheMessage() {
-    var listed =
-        ProblemMessages.toClusterProblem(received(trouble("restart-pending", "changed. Reload")));
-    assertEquals("changed. Reload", listed.getMessage());
-    assertEquals("Restart the node", listed.getRemedy());
+  @ParameterizedTest
+  @CsvSource({
+    "disk-full, full",
+    "lost-changes-export, lost changes export",
+    "root-key, root key",
+    "editor-stalled, editor 3",
+    "cpu, cpu"
+  })
+  void theListOfWarningsAndThePreviousReleaseHaveIrregularCodes(String code, String irregular) {
+    for (var sent : List.of(code, irregular)) {
+      var problem = received(trouble(sent, "broken").setSubject("group 3"));
+      assertEquals(code, ProblemMessages.toClusterProblem(problem).getCode());
+      assertEquals(irregular, ProblemMessages.toWarning(problem).getCode());
+    }
   }
 
   @Test
@@ -118,13 +116,6 @@ class ProblemMessagesTest {
   }
 
   @Test
-  void aMissingCodeIsListedAsUnknown() {
-    var problem = received(trouble("", "broken"));
-    assertEquals("", ProblemMessages.toWarning(problem).getCode());
-    assertEquals("unknown", ProblemMessages.toClusterProblem(problem).getCode());
-  }
-
-  @Test
   void anImpossibleRemedyLengthLosesNoText() {
     for (int length : List.of(3, 100, -1)) {
       assertEquals(
@@ -134,12 +125,12 @@ class ProblemMessagesTest {
   }
 
   @Test
-  void equalTextsOfNewerAndOlderNodesBecomeOneProblem() {
-    var newer = node("n1", trouble("disk", "low. Fix it").setRemedyLength(6).setSinceMillis(5));
+  void equalTextsOfSeveralNodesBecomeOneProblem() {
+    var first = node("n1", trouble("disk", "low. Fix it").setRemedyLength(6).setSinceMillis(5));
     var other = node("n2", trouble("cpu", "slow"));
-    var older = node("n3", trouble("", "low. Fix it").setSinceMillis(9));
+    var second = node("n3", trouble("disk", "low. Fix it").setRemedyLength(6).setSinceMillis(9));
 
-    var problems = ProblemMessages.fromGossip(List.of(newer, other, older));
+    var problems = ProblemMessages.fromGossip(List.of(first, other, second));
 
     assertEquals(List.of("low", "slow"), problems.stream().map(Problem::message).toList());
     assertEquals("disk", problems.getFirst().code());

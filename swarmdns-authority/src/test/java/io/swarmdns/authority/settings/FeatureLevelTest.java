@@ -61,8 +61,9 @@ final class FeatureLevelTest {
 
   @Test
   void aSnapshotKeepsTheOldFormatUntilTheLevelRises() throws IOException {
-    assertEquals(FeatureLevel.FIRST, state.settings().featureLevel());
-    assertEquals(FeatureLevel.FIRST, format(snapshot(state)));
+    apply(8, 8);
+    assertEquals(8, state.settings().featureLevel());
+    assertEquals(8, format(snapshot(state)));
 
     apply(FeatureLevel.CURRENT, FeatureLevel.CURRENT);
 
@@ -83,7 +84,7 @@ final class FeatureLevelTest {
     apply(FeatureLevel.CURRENT + 1, FeatureLevel.CURRENT + 1);
     assertTrue(state.upgradeNeeded());
 
-    apply(FeatureLevel.CURRENT, FeatureLevel.FIRST);
+    apply(FeatureLevel.CURRENT, 1);
     assertEquals(FeatureLevel.CURRENT, state.settings().featureLevel());
     assertEquals(1, state.position().index());
   }

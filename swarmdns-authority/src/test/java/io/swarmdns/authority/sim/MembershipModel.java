@@ -52,7 +52,10 @@ final class MembershipModel {
     if (!now.decides()) {
       return Set.of();
     }
-    Set<Object> allowed = new HashSet<>(addressChanges(now));
+    Set<Object> allowed = new HashSet<>();
+    if (now.status().members().size() == 1) {
+      allowed.addAll(addressChanges(now));
+    }
     var nodes = now.enrolled().keySet().stream().map(name -> node(name, now)).toList();
     if (allowed.isEmpty()) {
       placement(now, nodes).allowed().forEach(step -> allowed.add(change(step, now)));

@@ -31,7 +31,7 @@ class AuditEntriesTest {
     var entry =
         AuditEntries.of(
                 1,
-                LogEntry.newBuilder().setFormat(FeatureLevel.ONE_LIFE_CYCLE).build(),
+                LogEntry.newBuilder().setFormat(FeatureLevel.CURRENT).build(),
                 change.build(),
                 Settings.EMPTY)
             .orElseThrow();

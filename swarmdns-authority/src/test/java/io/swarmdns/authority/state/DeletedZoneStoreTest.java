@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.restore.SnapshotStreams;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.ChangesetBatch;
 import io.swarmdns.proto.FinishedChangeset;
@@ -43,8 +42,8 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class DeletedZoneStoreTest {
   private static final ZoneId ZONE = ZoneId.parse("a.example.");
-  private static final int OLD = FeatureLevel.FIRST;
-  private static final int NOW = FeatureLevel.DELETED_ZONES_KEPT;
+  private static final int OLD = 1;
+  private static final int NOW = 2;
 
   private final NameHash hasher = new NameHash(5);
   private final ZoneTextLoader loader = new ZoneTextLoader(hasher, InstantSource.system());
@@ -219,12 +218,12 @@ final class DeletedZoneStoreTest {
 
   @Test
   void theTtlOfADeletedZoneIsRememberedInSnapshotsAndByItsSuccessor() throws IOException {
-    createAndDelete(FeatureLevel.ZONE_FACTS, ZONE, 5, 1);
+    createAndDelete(10, ZONE, 5, 1);
     var expected = List.of(ReplacedTtl.newBuilder().setSeconds(300).setTimeMillis(millis).build());
     var written = snapshot(state);
     state = state();
     state.restore(new ByteArrayInputStream(written), index, 1);
-    apply(FeatureLevel.ZONE_FACTS, List.of(creation(ZONE, 6, 1)));
+    apply(10, List.of(creation(ZONE, 6, 1)));
     assertEquals(expected, state.replacedTtls(ZONE));
   }
 

@@ -33,7 +33,7 @@ class SettingsListenerTest {
         1,
         index,
         LogEntry.newBuilder()
-            .setFormat(FeatureLevel.FIRST)
+            .setFormat(FeatureLevel.CURRENT)
             .setSettings(
                 SettingsChange.newBuilder()
                     .setRequestId(ByteString.copyFromUtf8("request " + index))

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.ZoneHistory;
 import io.swarmdns.authority.xfrout.XfrResult.Kind;
 import io.swarmdns.zone.name.DomainName;
@@ -67,8 +66,8 @@ class RepeatedSerialTest {
   }
 
   @Test
-  void aFallIsDetectedWhileOlderNodesRun() throws Exception {
-    zone.featureLevel = FeatureLevel.RECOVERY;
+  void aFallIsDetectedInEntriesWithoutSummaries() throws Exception {
+    zone.featureLevel = 9;
     editUntil(105);
     zone.replace(text(101), List.of());
     editUntil(108);

@@ -11,7 +11,6 @@ import io.swarmdns.bench.cluster.PlacedZones;
 import io.swarmdns.testkit.wire.UdpClient;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,8 +24,8 @@ import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
-/// Tests traffic steering, private zones and views during and after an upgrade. Each of two nodes
-/// holds some of the zones, so the nodes relay queries and changes to each other.
+/// Tests traffic steering, private zones and views between two versions. Each of two nodes holds
+/// some of the zones, so the nodes relay queries and changes to each other.
 ///
 /// @param setup provides the network, the old build and the new `swarmctl`
 /// @param after the launcher of the new build
@@ -45,21 +44,9 @@ public record FeatureUpgrade(SoakSetup setup, NodeLauncher after) {
       if (zones.at(first, true).isEmpty() || zones.at(first, false).isEmpty()) {
         throw new IOException("one node holds all zones, so no query is relayed");
       }
-      // Views and steering need the same feature level.
-      boolean hadFeatures = error(first, "view create earlier --from 198.51.100.0/24").isEmpty();
       install(cluster, 0, after);
       awaitAnswers(cluster, zones, "www", "192.0.2.2");
-      if (hadFeatures) {
-        System.out.println("the earlier build has views and steering, so refusals are not tested");
-      } else {
-        requireRefusals(cluster, zones);
-        requireRefusalsOfViews(cluster, zones);
-      }
-      install(cluster, 1, after);
-      Await.until(
-          "the pool is created",
-          BenchCluster.TIMEOUT,
-          () -> error(first, "pool create web --target 192.0.2.7").isEmpty());
+      var _ = swarmctl(first, "pool create web --target 192.0.2.7");
       for (var origin : zones.origins()) {
         var _ = swarmctl(first, "record set " + origin + " pool POOL web");
         var _ = swarmctl(first, "record set " + origin + " alias ALIAS www.z0.placed.test.");
@@ -68,6 +55,8 @@ public record FeatureUpgrade(SoakSetup setup, NodeLauncher after) {
       awaitAnswers(cluster, zones, "alias", "192.0.2.2");
       System.out.println("RESULT upgrade case=steering passed=1");
       useViews(cluster, zones);
+      install(cluster, 1, after);
+      awaitHidden(cluster, zones);
       System.out.println("RESULT upgrade case=views passed=1");
     }
   }
@@ -87,43 +76,6 @@ public record FeatureUpgrade(SoakSetup setup, NodeLauncher after) {
     cluster.awaitHealthy();
   }
 
-  private void requireRefusals(BenchCluster cluster, PlacedZones zones)
-      throws IOException, InterruptedException {
-    for (var node : cluster.nodes()) {
-      requireRefusal(node, "pool create web --target 192.0.2.7");
-      for (var holder : cluster.nodes()) {
-        var origin = zones.at(holder, true).getFirst();
-        for (var record : List.of("POOL web", "ALIAS www", "LUA A \"pickrandom({'192.0.2.7'})\"")) {
-          requireRefusal(node, "record set " + origin + " new " + record);
-        }
-      }
-    }
-  }
-
-  /// An older node would publish a private zone, so no command may create one.
-  private void requireRefusalsOfViews(BenchCluster cluster, PlacedZones zones)
-      throws IOException, InterruptedException {
-    var file =
-        Files.writeString(
-            setup.directory().resolve("private.zone"),
-            "@ 60 SOA ns.test. a.test. 1 60 60 60 60\n@ 60 NS ns.test.\n");
-    for (var node : cluster.nodes()) {
-      requireRefusal(node, "view create office --from 10.0.0.0/8");
-      requireRefusal(node, "zone create private.test --private --ns=ns.test.");
-      requireRefusal(node, "zone import private.test " + file + " --private");
-      requireRefusal(
-          node,
-          "zone create private.test --private --from=" + node.home().dns().getHostString() + ":1");
-      requireRefusal(node, "grant query private.test --from 10.0.0.0/8");
-      for (var holder : cluster.nodes()) {
-        requireRefusal(node, "zone set " + zones.at(holder, true).getFirst() + " --private");
-      }
-      if (swarmctl(node, "zone list").contains("private.test")) {
-        throw new IOException("a refused command has created the zone private.test");
-      }
-    }
-  }
-
   private void useViews(BenchCluster cluster, PlacedZones zones)
       throws IOException, InterruptedException {
     var first = cluster.node(0);
@@ -136,6 +88,11 @@ public record FeatureUpgrade(SoakSetup setup, NodeLauncher after) {
     for (var origin : zones.origins()) {
       var _ = swarmctl(first, "zone set " + origin + " --private");
     }
+    awaitHidden(cluster, zones);
+  }
+
+  private static void awaitHidden(BenchCluster cluster, PlacedZones zones)
+      throws IOException, InterruptedException {
     for (var node : cluster.nodes()) {
       for (var origin : zones.origins()) {
         Await.until(
@@ -143,26 +100,6 @@ public record FeatureUpgrade(SoakSetup setup, NodeLauncher after) {
             BenchCluster.TIMEOUT,
             () -> queryWithSubnet(node, "www." + origin).isEmpty());
       }
-    }
-  }
-
-  private void requireRefusal(BenchNode node, String command)
-      throws IOException, InterruptedException {
-    var error = error(node, command);
-    System.out.println(node.name() + ": " + command + ": " + error);
-    if (!error.contains("upgrade") && !error.contains("older version")) {
-      throw new IOException(
-          "%s did not refuse '%s' because of the older node".formatted(node.name(), command));
-    }
-  }
-
-  /// Returns the output of a command that fails, or an empty string if the command succeeds.
-  private String error(BenchNode node, String command) throws InterruptedException {
-    try {
-      var _ = swarmctl(node, command);
-      return "";
-    } catch (IOException e) {
-      return String.valueOf(e.getMessage()).replaceFirst(".*? failed: ", "").strip();
     }
   }
 

@@ -1,7 +1,6 @@
 package io.swarmdns.cluster.backup;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.RetentionTime;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.backup.vault.ObjectName;
@@ -46,8 +45,8 @@ record BackupRenewal(
   /// A new backup consists only of new objects, so it renews the locks without further permissions.
   boolean isDue(SavedGroup saved) {
     return saved.getAsked() < cluster.backupsRequested()
-        || saved.getTimeMillis() > startMillis() + NodeClock.SKEW_MAX.toMillis()
-        || hasOtherProtection(saved)
+        || saved.getTimeMillis() > nowMillis + NodeClock.SKEW_MAX.toMillis()
+        || !saved.getProtection().equals(protection())
         || (!locks.isEmpty() && isOld(saved));
   }
 
@@ -68,16 +67,6 @@ record BackupRenewal(
     return locks.isEmpty() ? every : Collections.min(List.of(every, locks.getFirst().dividedBy(2)));
   }
 
-  private boolean recordsProtection() {
-    return cluster.featureLevel() >= FeatureLevel.RETENTION_TIME;
-  }
-
-  private boolean hasOtherProtection(SavedGroup saved) {
-    return recordsProtection()
-        ? !saved.getProtection().equals(protection())
-        : saved.getTimeMillis() < lastRecipientMillis();
-  }
-
   private ByteString protection() {
     var hash = ObjectName.sha256();
     hash.update(signer.toByteArray());
@@ -89,28 +78,15 @@ record BackupRenewal(
     return ByteString.copyFrom(hash.digest());
   }
 
-  private long lastRecipientMillis() {
-    return cluster.all(Kind.BACKUP_RECIPIENT).stream()
-        .mapToLong(setting -> setting.getBackupRecipient().getAddedMillis())
-        .max()
-        .orElse(0);
-  }
-
-  /// Older nodes recognize a new recipient by its date.
-  private long startMillis() {
-    return recordsProtection() ? nowMillis : Math.max(nowMillis, lastRecipientMillis());
-  }
-
   /// Starts the record of the next backup. Its sequence number is derived from the time, to avoid a
   /// collision with a backup that was never recorded.
   SavedGroup.Builder next(Optional<SavedGroup> last) {
     return SavedGroup.newBuilder()
-        .setSequence(
-            Math.max(last.map(SavedGroup::getSequence).orElse(0L) + 1, startMillis() / 1000))
-        .setTimeMillis(startMillis())
-        .setNextMillis(startMillis() + interval().toMillis())
+        .setSequence(Math.max(last.map(SavedGroup::getSequence).orElse(0L) + 1, nowMillis / 1000))
+        .setTimeMillis(nowMillis)
+        .setNextMillis(nowMillis + interval().toMillis())
         .setAsked(cluster.backupsRequested())
-        .setProtection(recordsProtection() ? protection() : ByteString.EMPTY);
+        .setProtection(protection());
   }
 
   PointDates dates() {

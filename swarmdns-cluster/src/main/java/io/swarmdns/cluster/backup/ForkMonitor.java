@@ -1,6 +1,5 @@
 package io.swarmdns.cluster.backup;
 
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.backup.archive.GroupHistory;
@@ -53,10 +52,6 @@ final class ForkMonitor {
     this.holders = holders;
   }
 
-  private boolean isEnabled() {
-    return context.state().settings().featureLevel() >= FeatureLevel.ONE_HISTORY;
-  }
-
   private Optional<Check> last(GroupContext group) {
     return Optional.ofNullable(checks.get(group.number()))
         .filter(check -> check.term == group.log().status().term());
@@ -72,23 +67,21 @@ final class ForkMonitor {
   }
 
   boolean isCheckDue(GroupContext group) {
-    return isEnabled()
-        && last(group)
-            .filter(check ->
-                Duration.between(check.time, context.clock().instant()).abs().compareTo(check.delay)
-                    < 0)
-            .isEmpty();
+    return last(group)
+        .filter(check ->
+            Duration.between(check.time, context.clock().instant()).abs().compareTo(check.delay)
+                < 0)
+        .isEmpty();
   }
 
   /// Returns whether the newest backup is unlinked, or precedes a recovery or the discovery of a
   /// fork.
   boolean needsBackup(GroupContext group) {
     var saved = saved(group);
-    return isEnabled()
-        && (!saved.hasPosition()
-            || saved.getPosition().getIndex() < group.state().lineage().getRecovery().getIndex()
-            || precedesAnotherGroupsFork(group.number(), saved)
-            || last(group).filter(check -> !check.fork.equals(saved.getFork())).isPresent());
+    return !saved.hasPosition()
+        || saved.getPosition().getIndex() < group.state().lineage().getRecovery().getIndex()
+        || precedesAnotherGroupsFork(group.number(), saved)
+        || last(group).filter(check -> !check.fork.equals(saved.getFork())).isPresent();
   }
 
   /// Only a later backup proves to a restore that the revert of another group has spared this one.
@@ -106,9 +99,6 @@ final class ForkMonitor {
     long term = group.log().status().term();
     var last = last(group);
     var known = last.map(Check::fork).orElse(saved(group).getFork());
-    if (!isEnabled()) {
-      return new Check(term, known, 0, context.clock().instant(), INTERVAL);
-    }
     var all = holders.names();
     var vaults =
         all.stream()

@@ -38,7 +38,6 @@ public final class ForkWarning {
   }
 
   private static Problem problem(int group, String message, String remedy) {
-    return new Problem(ProblemKind.BACKUP_FORK, message, Remedy.sentence(remedy))
-        .about("group " + group);
+    return new Problem(ProblemKind.BACKUP_FORK, message, Remedy.of(remedy)).about("group " + group);
   }
 }

@@ -4,7 +4,6 @@ import io.grpc.Channel;
 import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
 import io.swarmdns.authority.health.HealthNetwork;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.proto.HealthResultsGrpc;
 import io.swarmdns.proto.HealthUpdate;
@@ -36,9 +35,7 @@ record GrpcHealthNetwork(ClusterContext context) implements HealthNetwork {
   public Optional<Runnable> watch(String node, Consumer<HealthUpdate> onUpdate, Runnable onEnd) {
     return context
         .peers()
-        .status(node)
-        .filter(status -> status.metadata().getFeatureLevel() >= FeatureLevel.STEERING)
-        .flatMap(_ -> context.peers().channel(node))
+        .channel(node)
         .map(channel -> open(channel, new Observer(onUpdate, onEnd)));
   }
 

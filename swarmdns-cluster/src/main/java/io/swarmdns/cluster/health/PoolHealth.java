@@ -170,7 +170,7 @@ public final class PoolHealth implements AutoCloseable {
     context
         .state()
         .subscribeSettings((settings, changed) -> {
-          if (changed.stream().anyMatch(SteeringSettings::affectsPlans)) {
+          if (changed.stream().anyMatch(SteeringSettings::isSteering)) {
             catalog.setSettings(settings);
           }
         });

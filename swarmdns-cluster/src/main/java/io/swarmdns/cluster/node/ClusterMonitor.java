@@ -83,10 +83,7 @@ public record ClusterMonitor(ClusterContext context, ClockSkewMonitor clocks) {
       var text =
           "the editor of placement %s has made no progress for more than %d s"
               .formatted(subject, StallDetector.STALL_AFTER.toSeconds());
-      warnings.add(
-          new Problem(ProblemKind.EDITOR_STALLED, text)
-              .about(subject)
-              .withReleasedCode("editor " + group.number()));
+      warnings.add(new Problem(ProblemKind.EDITOR_STALLED, text).about(subject));
     }
     if (group.cannotForward().getAsBoolean()) {
       var leader = group.reachableLeader().map(name -> " (" + name + ")").orElse("");

@@ -1,14 +1,12 @@
 package io.swarmdns.cluster.node;
 
 import io.swarmdns.authority.dnssec.keys.HsmMonitor;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.cluster.replica.LocalGroup;
 import io.swarmdns.cluster.replica.LocalGroups;
 import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.gossip.membership.Membership;
 import io.swarmdns.peer.identity.ClusterTrust;
 import io.swarmdns.raft.log.LogHealth;
-import java.util.List;
 
 /// Updates the parts of this node's gossip metadata that change while the node runs.
 /// [GossipAnnouncement] provides the initial values.
@@ -29,15 +27,11 @@ record GossipPublisher(
     var root = rootGroup.group();
     var states = groups.gossipStates();
     var stalled =
-        root.state().settings().featureLevel() < FeatureLevel.PARTIAL_FAILURES
-            ? List.<Integer>of()
-            : groups.all().stream().filter(LocalGroup::isStalled).map(LocalGroup::number).toList();
+        groups.all().stream().filter(LocalGroup::isStalled).map(LocalGroup::number).toList();
     membership.update(metadata ->
         metadata.toBuilder()
             .setLogPeerId(root.peerId())
-            .setFenced(
-                root.isFenced()
-                    && root.state().settings().featureLevel() >= FeatureLevel.ONE_HISTORY)
+            .setFenced(root.isFenced())
             .clearGroups()
             .addAllGroups(states)
             .clearStalledGroups()

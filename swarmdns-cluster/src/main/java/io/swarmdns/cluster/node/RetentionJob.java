@@ -1,7 +1,6 @@
 package io.swarmdns.cluster.node;
 
 import io.grpc.StatusRuntimeException;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.FutureTimes;
 import io.swarmdns.authority.settings.RetentionTime;
 import io.swarmdns.authority.settings.Settings;
@@ -90,7 +89,7 @@ public final class RetentionJob {
   /// Runs one round, and blocks until its changes are committed or have failed.
   public void poll() {
     var log = root.log().status();
-    if (!log.hasLeaderContact() || cluster().featureLevel() < FeatureLevel.RETENTION_TIME) {
+    if (!log.hasLeaderContact()) {
       return;
     }
     try {

@@ -17,6 +17,7 @@ import io.swarmdns.peer.identity.PrivateFiles;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.CookieSecretList;
 import io.swarmdns.proto.EnrolledNode;
+import io.swarmdns.proto.Role;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
@@ -65,17 +66,34 @@ final class SettingsReconciler {
   }
 
   void tick() {
-    if (!editor.isLeader() || (inFlight != null && !inFlight.isDone())) {
+    if (inFlight != null && !inFlight.isDone()) {
       return;
     }
     var settings = context.state().settings();
+    if (!editor.isLeader()) {
+      // A leader of the previous release would wait for the nodes that are down.
+      if (settings.isBelowFloor() && canProposeAsFollower(settings)) {
+        floor(settings).ifPresent(change -> inFlight = context.rootGroup().leader().change(change));
+      }
+      return;
+    }
     founding(settings)
+        .or(() -> floor(settings))
         .or(() -> foundersJoined(settings))
         .or(() -> featureLevel(settings))
         .or(() -> cookieRollover(settings))
         .or(() -> expiredTokens(settings))
         .or(() -> placement(settings))
         .ifPresent(change -> inFlight = editor.submit(change));
+  }
+
+  private boolean canProposeAsFollower(Settings settings) {
+    var self = settings.nodes().get(context.name());
+    var log = context.log().status();
+    return self != null
+        && self.getRole() == Role.PRIMARY
+        && log.appliedIndex() >= log.committedIndex()
+        && context.rootGroup().reachableLeader().filter(context.peers()::isAlive).isPresent();
   }
 
   private SettingsChange.Builder change() {
@@ -133,6 +151,19 @@ final class SettingsReconciler {
             .build());
   }
 
+  /// Raises the feature level to the floor, unless a running node is too old. A node that is down
+  /// does not delay this, because the cluster accepts no changes meanwhile.
+  private Optional<SettingsChange> floor(Settings settings) {
+    if (!settings.isBelowFloor()
+        || settings.nodes().keySet().stream().anyMatch(context.peers()::mayRunBelowFloor)) {
+      return Optional.empty();
+    }
+    LOG.info("raising the cluster to feature level {}", FeatureLevel.FLOOR);
+    var change = change();
+    setFeatureLevel(change, settings, FeatureLevel.FLOOR);
+    return Optional.of(change.build());
+  }
+
   /// Raises the feature level to the highest level that every enrolled node supports. An
   /// unreachable node blocks the change, because that node may return with an older version that
   /// cannot apply newer entries.
@@ -141,8 +172,8 @@ final class SettingsReconciler {
         settings.nodes().keySet().stream()
             .mapToInt(node -> context.peers().featureLevel(node))
             .min()
-            .orElse(FeatureLevel.FIRST);
-    if (known <= settings.featureLevel()) {
+            .orElse(0);
+    if (known <= Math.max(FeatureLevel.FLOOR, settings.featureLevel())) {
       return Optional.empty();
     }
     LOG.info("every node knows feature level {}: raising the cluster to this level", known);

@@ -65,7 +65,7 @@ final class StandaloneLog implements AutoCloseable {
   void writeSetting(String author, Setting setting) throws IOException {
     var entry =
         LogEntry.newBuilder()
-            .setFormat(offline.state().settings().featureLevel())
+            .setFormat(offline.state().settings().offlineFormat())
             .setTimeMillis(InstantSource.system().millis())
             .setSettings(SettingsChange.newBuilder().setAuthor(author).addSet(setting));
     try {

@@ -66,7 +66,7 @@ public final class ClusterRecovery {
           .begin(offline.state().settings(), Long.MAX_VALUE);
       var serials = new RecoverySerials(offline.state().settings(), Instant.now());
       // The marker comes last, so that a repeated run still sees the time of the last change.
-      return Stream.concat(serials.entries(offline.state()).stream(), serials.marker().stream())
+      return Stream.concat(serials.entries(offline.state()).stream(), Stream.of(serials.marker()))
           .toList();
     }
   }

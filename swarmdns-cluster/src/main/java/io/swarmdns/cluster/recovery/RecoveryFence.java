@@ -158,8 +158,7 @@ final class RecoveryFence {
                   ? "That node is fenced and serves outdated zones; swarmctl status there shows how to rejoin"
                   : "That node is not fenced and may accept changes. Stop it, or upgrade it if it runs an"
                       + " older version; swarmctl status there then shows how to rejoin")
-          .about("node " + node)
-          .withReleasedCode(node + " left behind, fenced: " + theirs.getFenced());
+          .about("node " + node);
     }
     var choice = Remedy.of("Both clusters may accept changes, so choose one and stop the other. ");
     boolean canRejoin = !context.trust().isRevoked(peer) && decision().canRejoin(theirs);
@@ -167,8 +166,7 @@ final class RecoveryFence {
             ProblemKind.SECOND_CLUSTER,
             subject + "was " + describe(recoveries.getLast()),
             canRejoin ? keepingData(choice) : withoutData(choice))
-        .about("node " + node)
-        .withReleasedCode(node + " recovered");
+        .about("node " + node);
   }
 
   private static String describe(RecoveryRecord recovery) {

@@ -148,8 +148,7 @@ public final class DiskRollbackDetector {
     return EntryId.newBuilder().setIndex(index).setTerm(term).setTimeMillis(timeMillis).build();
   }
 
-  /// Returns the indexes of the given entries that the leader lacks. The result is empty if the
-  /// leader runs an older version that does not support this call.
+  /// Returns the indexes of the given entries that the leader lacks.
   private Set<Long> missing(List<EntryId> ids) {
     var status = log.status();
     var request =
@@ -157,17 +156,8 @@ public final class DiskRollbackDetector {
             .setLog(opener.location().groupLog())
             .setTerm(status.term())
             .addAllEntries(ids);
-    try {
-      return Set.copyOf(
-          stub(status.leader().map(PeerIds::node).orElse(""))
-              .findMissing(request.build())
-              .getIndexesList());
-    } catch (StatusRuntimeException e) {
-      if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-        return Set.of();
-      }
-      throw e;
-    }
+    var leader = stub(status.leader().map(PeerIds::node).orElse(""));
+    return Set.copyOf(leader.findMissing(request.build()).getIndexesList());
   }
 
   /// Queries the state of another node's replica. The reply is empty if the call fails.

@@ -139,7 +139,7 @@ public final class GroupRecovery {
         replay(context, copy, placed.getRecovery().getCutBefore(), offline);
         raiseSerials(offline.state(), serials);
       }
-      serials.marker().ifPresent(entry -> offline.state().apply(LogSeeder.TERM, seedIndex, entry));
+      offline.state().apply(LogSeeder.TERM, seedIndex, serials.marker());
       seed(
           place,
           context.admission().predecessors(),

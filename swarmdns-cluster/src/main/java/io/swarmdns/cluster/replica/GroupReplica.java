@@ -16,7 +16,6 @@ import io.swarmdns.authority.memory.MemoryMonitor;
 import io.swarmdns.authority.placement.GroupRoster;
 import io.swarmdns.authority.placement.MembershipReconciler;
 import io.swarmdns.authority.placement.PeerIds;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
@@ -204,8 +203,7 @@ public final class GroupReplica implements AutoCloseable {
     state.setUploadDirectory(opener.directory().resolveSibling(UPLOADS));
     state.setIxfrJournalFile(opener.directory().resolveSibling(EARLIER_STEPS));
     opener.suspendWhile(() -> isSuspended(opener));
-    opener.expectFrequentHeartbeatsWhile(
-        () -> settings.get().featureLevel() >= FeatureLevel.FREQUENT_HEARTBEATS);
+    opener.voteOnlyFor(this::mayLead);
     var log = opener.open();
     var marker = new ResyncMarker(opener.directory());
     catchUp.onLogOpened(log.status(), marker.isSet());
@@ -213,6 +211,12 @@ public final class GroupReplica implements AutoCloseable {
     if (number == 0) {
       awaitReplay();
     }
+  }
+
+  /// A node below the floor has stopped applying the log, and would lead with outdated settings.
+  private boolean mayLead(String peerId) {
+    var now = started;
+    return now == null || !now.peers.isBelowFloor(PeerIds.node(peerId));
   }
 
   /// Waits until the entries that the log on disk records as committed have been applied, or until
@@ -269,6 +273,7 @@ public final class GroupReplica implements AutoCloseable {
     var ownCopy =
         new OwnCopyWaits(
             state, index -> shared.routes().acknowledged(number, index), shared.workers());
+    leader.setFeatureLevel(() -> settings.get().featureLevel());
     leader.setLocalServing(ownCopy::whenServed);
     var monitor =
         new EditorMonitor(
@@ -483,10 +488,7 @@ public final class GroupReplica implements AutoCloseable {
     if (now != null && reconciler != null) {
       now.rollbackDetector.tick();
       now.divergence.tick();
-      now.peerMonitor.tick(status(), settings.get().featureLevel());
-      if (isReplayed() && settings.get().featureLevel() < FeatureLevel.RECOVERY) {
-        now.supervisor.rejoinIfMoved();
-      }
+      now.peerMonitor.tick(status());
     }
   }
 

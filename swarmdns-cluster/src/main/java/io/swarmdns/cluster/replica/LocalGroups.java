@@ -154,10 +154,9 @@ public final class LocalGroups implements LocalCopies, AutoCloseable {
       var place = location(number, placed);
       removeObsoleteLog(place);
       GroupRecovery.startLog(context, place, placed);
-      int level = rootGroup.group().state().settings().featureLevel();
       int retired =
           new RetiredIncarnations(context.files())
-              .highest(place, context.admission().predecessors(), level);
+              .highest(place, context.admission().predecessors());
       var group = new LocalGroup(place, stores.get(), context);
       connect(group);
       group.open(retired);

@@ -2,7 +2,6 @@ package io.swarmdns.cluster.replica;
 
 import io.swarmdns.authority.leader.ProgressExchange;
 import io.swarmdns.authority.placement.PeerIds;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.raft.log.LogStatus;
 
 /// Detects the network faults of one placement group that Raft does not notice, and queries the
@@ -30,11 +29,10 @@ final class PeerMonitor {
     isolation = new IsolatedLeaderMonitor(System::nanoTime, transferLeadership);
   }
 
-  void tick(LogStatus status, int featureLevel) {
+  void tick(LogStatus status) {
     leaderLink.update(status.hasLeaderContact() && !status.isLeader(), progress.isConnected());
     isolation.update(
-        status.isLeader(),
-        status.isLeader() ? lacksMajority(status, featureLevel) : !progress.isConnected());
+        status.isLeader(), status.isLeader() ? lacksMajority(status) : !progress.isConnected());
     if (status.leaderContactMillis().orElse(Long.MAX_VALUE) > CatchUpTracker.ELECTION_MAX.toMillis()
         || leaderLink.isBroken()) {
       comparison.poll(peers.otherHolders(group));
@@ -42,14 +40,10 @@ final class PeerMonitor {
   }
 
   /// Gossip alone is too slow: with the WAN profile, it suspects a node for over 15 s.
-  private boolean lacksMajority(LogStatus status, int featureLevel) {
+  private boolean lacksMajority(LogStatus status) {
     var voters = PeerIds.voters(status);
     long connected =
-        voters.stream()
-            .filter(peers::isAlive)
-            .filter(node ->
-                featureLevel < FeatureLevel.PARTIAL_FAILURES || progress.hasHeartbeatFrom(node))
-            .count();
+        voters.stream().filter(peers::isAlive).filter(progress::hasHeartbeatFrom).count();
     return voters.size() > 2 && connected <= voters.size() / 2;
   }
 

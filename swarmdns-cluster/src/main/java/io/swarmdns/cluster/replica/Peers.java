@@ -53,6 +53,9 @@ public final class Peers {
   /// link to the node works.
   private static final Duration RELAY_GRACE_PERIOD = Duration.ofMinutes(10);
 
+  /// The time within which gossip finds a running node.
+  private static final Duration DISCOVERY_MAX = Duration.ofSeconds(10);
+
   private final Membership membership;
   private final PeerChannels channels;
   private final Supplier<Settings> settings;
@@ -149,8 +152,7 @@ public final class Peers {
 
   /// Returns whether a node has been down for so long that its votes move to other nodes.
   public boolean isDeadVoter(String node) {
-    return clock.millis() - status(node).map(PeerStatus::lastAliveMillis).orElse(startedMillis)
-        >= VoterPlacement.REPLACE_AFTER_MILLIS;
+    return silenceMillis(node) >= VoterPlacement.REPLACE_AFTER_MILLIS;
   }
 
   /// Returns whether a node is alive according to gossip.
@@ -158,13 +160,28 @@ public final class Peers {
     return status(node).map(PeerStatus::alive).orElse(false);
   }
 
-  /// Returns the highest feature level that a node supports, or [FeatureLevel#FIRST] if the node is
-  /// not alive.
+  /// Returns the highest feature level that a node supports, or 0 if the node is not alive.
   public int featureLevel(String node) {
     return status(node)
         .filter(PeerStatus::alive)
-        .map(heard -> FeatureLevel.of(heard.metadata().getFeatureLevel()))
-        .orElse(FeatureLevel.FIRST);
+        .map(heard -> heard.metadata().getFeatureLevel())
+        .orElse(0);
+  }
+
+  /// Returns whether a node was too old for this build when it was last heard.
+  boolean isBelowFloor(String node) {
+    return status(node)
+        .filter(heard -> heard.metadata().getFeatureLevel() < FeatureLevel.FLOOR)
+        .isPresent();
+  }
+
+  /// Returns whether a node runs a version that is too old, or may not have been heard yet.
+  public boolean mayRunBelowFloor(String node) {
+    return isAlive(node) ? isBelowFloor(node) : silenceMillis(node) < DISCOVERY_MAX.toMillis();
+  }
+
+  private long silenceMillis(String node) {
+    return clock.millis() - status(node).map(PeerStatus::lastAliveMillis).orElse(startedMillis);
   }
 
   /// Returns whether a node has disk space for edits. A node with unknown status is assumed to have
@@ -211,8 +228,7 @@ public final class Peers {
 
   /// Publishes this node's warnings through gossip.
   public void publishWarnings(List<Problem> warnings) {
-    membership.update(
-        metadata -> GossipedWarnings.replace(metadata, warnings, settings.get().featureLevel()));
+    membership.update(metadata -> GossipedWarnings.replace(metadata, warnings));
   }
 
   /// Returns the likely reason why a node is no longer the leader, based on its last gossip

@@ -43,16 +43,13 @@ public final class ForwardedRequestService extends RequestsGrpc.RequestsImplBase
   }
 
   private static ClientMessage message(RelayedQuery query, ClientAddress client) {
-    var fresh = new ClientMessage(query.getMessage().toByteArray(), client);
-    // Older versions send no nonce, or no budget.
-    long nonce = query.getNonce() == 0 ? fresh.nonce() : query.getNonce();
-    var budget =
-        query.hasBudgetMillis()
-            ? ResponseBudget.remaining(Duration.ofMillis(query.getBudgetMillis()))
-            : fresh.budget();
-    var fence = Optional.of(query.getFence()).filter(_ -> query.hasFence());
     return new ClientMessage(
-        fresh.bytes(), client, nonce, budget, query.getRepeatsIfMoving(), fence);
+        query.getMessage().toByteArray(),
+        client,
+        query.getNonce(),
+        ResponseBudget.remaining(Duration.ofMillis(query.getBudgetMillis())),
+        query.getRepeatsIfMoving(),
+        Optional.of(query.getFence()).filter(_ -> query.hasFence()));
   }
 
   /// Returns the request with the addresses to use for views and ACL checks. Addresses that a

@@ -9,7 +9,6 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import io.swarmdns.authority.leader.LeaderClient;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.xfrout.XfrSink;
 import io.swarmdns.cluster.replica.HolderChannels;
@@ -101,11 +100,10 @@ public final class RequestForwarder {
       ZoneId zone, int group, List<Channel> nodes, ClientMessage message, XfrSink sink)
       throws InterruptedException {
     var now = settings.get();
-    // An older holder ignores the fence, and so does the primary server of a secondary zone. The
-    // last attempt cannot renew its fence.
+    // The primary server of a secondary zone ignores the fence. The last attempt cannot renew its
+    // fence.
     boolean mayHedge =
         DnsRequest.isUpdate(message.bytes())
-            && now.featureLevel() >= FeatureLevel.HEDGED_UPDATES
             && now.primarySource(zone).isEmpty()
             && message.repeatsIfMoving();
     return mayHedge

@@ -3,7 +3,6 @@ package io.swarmdns.cluster.status;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.problem.ProblemMessages;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.NodeTrouble;
 import java.util.ArrayList;
@@ -20,8 +19,7 @@ public final class GossipedWarnings {
   private GossipedWarnings() {}
 
   /// @param warnings the most urgent first
-  public static NodeMetadata replace(
-      NodeMetadata metadata, List<Problem> warnings, int featureLevel) {
+  public static NodeMetadata replace(NodeMetadata metadata, List<Problem> warnings) {
     var next = metadata.toBuilder().clearTroubles();
     var omitted = new ArrayList<NodeTrouble>();
     for (var problem : warnings) {
@@ -35,14 +33,6 @@ public final class GossipedWarnings {
     if (!omitted.isEmpty()) {
       next.addTroubles(
           ProblemMessages.toGossip(OMISSION.since(omitted.getFirst().getSinceMillis())));
-    }
-    for (var warning : next.getTroublesBuilderList()) {
-      if (featureLevel < FeatureLevel.PROBLEMS) {
-        warning.clearSubject().clearRemedyLength();
-      }
-      if (featureLevel < FeatureLevel.ONE_LIFE_CYCLE) {
-        warning.clearCode();
-      }
     }
     return next.build();
   }

@@ -3,7 +3,6 @@ package io.swarmdns.cluster.storage;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.peer.identity.Admission;
 import io.swarmdns.peer.identity.ClusterTrust;
-import io.swarmdns.raft.log.LogMember;
 import io.swarmdns.raft.log.LogStateMachine;
 import io.swarmdns.raft.ratis.LogLostException;
 import io.swarmdns.raft.ratis.RatisLog;
@@ -15,8 +14,8 @@ import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,7 +37,7 @@ public final class LogOpener {
   private volatile String peerId = "";
   private volatile int highestUsed;
   private volatile BooleanSupplier suspended = () -> false;
-  private volatile BooleanSupplier hasFrequentHeartbeats = () -> false;
+  private volatile Predicate<String> mayLead = _ -> true;
   private volatile Optional<SharedHeartbeats> heartbeats = Optional.empty();
 
   /// @param machine the state machine to which log entries are applied
@@ -73,10 +72,9 @@ public final class LogOpener {
     heartbeats = Optional.of(shared);
   }
 
-  /// Sets the condition under which no leader is a node of version 0.3.0, so that followers can use
-  /// short timeouts. Call this before [#open].
-  public void expectFrequentHeartbeatsWhile(BooleanSupplier condition) {
-    hasFrequentHeartbeats = condition;
+  /// Sets the condition for the peer IDs that can get this node's vote. Call this before [#open].
+  public void voteOnlyFor(Predicate<String> candidates) {
+    mayLead = candidates;
   }
 
   /// Opens the node's existing log, or creates or joins a log if the node has none.
@@ -129,15 +127,6 @@ public final class LogOpener {
       case KEEP -> rejoin();
       case DISCARD -> join();
     };
-  }
-
-  /// Returns whether this node's current address differs from its address in the log's member list.
-  /// Always returns false if the log has only one member.
-  boolean hasMoved(Set<LogMember> members) {
-    return members.size() > 1
-        && members.stream()
-            .filter(member -> member.peerId().equals(peerId))
-            .anyMatch(member -> !member.equals(member.at(options.host(), location.port())));
   }
 
   /// Returns whether the node is standalone, in which case no other node can join its log.
@@ -246,7 +235,7 @@ public final class LogOpener {
             new RaftPeerAccess(trust, suspended))
         .boundTo(options.binder())
         .sharing(heartbeats)
-        .expectingFrequentHeartbeats(hasFrequentHeartbeats)
+        .votingOnlyFor(mayLead)
         .with(options.wan() ? Timing.FAR : Timing.NEAR)
         .with(DiskReserve.of(options.freeBytesMin()));
   }

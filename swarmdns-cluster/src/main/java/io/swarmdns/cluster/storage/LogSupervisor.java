@@ -3,7 +3,6 @@ package io.swarmdns.cluster.storage;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.raft.log.LogHealth;
 import io.swarmdns.raft.log.LogListener;
-import io.swarmdns.raft.log.LogRole;
 import io.swarmdns.raft.log.ReplaceableLog;
 import io.swarmdns.raft.ratis.LogLostException;
 import io.swarmdns.raft.ratis.RatisLog;
@@ -20,10 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Supervises this node's copy of a log. A log that has stopped is reopened with exponential
-/// backoff. The node rejoins under a new peer ID if the log is lost, if the node was removed from
-/// the log's members although it is still enrolled, or if its address has changed and nodes with
-/// older versions cannot follow the change. The node continues to answer queries throughout.
-/// Thread-safe.
+/// backoff. The node rejoins under a new peer ID if the log is lost, or if the node was removed
+/// from the log's members although it is still enrolled. The node continues to answer queries
+/// throughout. Thread-safe.
 public final class LogSupervisor implements LogListener, AutoCloseable {
   static final Duration REOPEN_DELAY_MIN = Duration.ofSeconds(1);
   static final Duration REOPEN_DELAY_MAX = Duration.ofSeconds(60);
@@ -31,8 +29,6 @@ public final class LogSupervisor implements LogListener, AutoCloseable {
   /// The backoff is reset once the log has run for this long.
   private static final Duration STABLE_AFTER = Duration.ofMinutes(2);
 
-  private static final String ADDRESS_CHANGED =
-      "this node's address has changed since it joined the log";
   private static final Logger LOG = LoggerFactory.getLogger(LogSupervisor.class);
 
   private final LogOpener opener;
@@ -50,7 +46,6 @@ public final class LogSupervisor implements LogListener, AutoCloseable {
 
   private LogOpener.StatePolicy statePolicy = LogOpener.StatePolicy.KEEP;
 
-  private boolean moved;
   private boolean scheduled;
   private boolean closed;
 
@@ -80,22 +75,6 @@ public final class LogSupervisor implements LogListener, AutoCloseable {
   public void start() {
     currentLog.subscribe(this);
     healthChanged(currentLog.status().health());
-  }
-
-  /// Handles a change of this node's address while some nodes run an older version that does not
-  /// support address changes. A leader with such a version removes this node from the log's
-  /// members, and adds the node again only under a new peer ID.
-  public synchronized void rejoinIfMoved() {
-    var status = currentLog.status();
-    if (!moved && opener.hasMoved(status.members())) {
-      moved = true;
-      LOG.warn(
-          "this node's address has changed, and nodes with older versions"
-              + " cannot follow the change; rejoining the replicated log");
-      if (status.role() == LogRole.LISTENER) { // a non-voting member is not needed for a quorum
-        markLost(LogOpener.StatePolicy.KEEP, ADDRESS_CHANGED);
-      }
-    }
   }
 
   @Override
@@ -206,8 +185,6 @@ public final class LogSupervisor implements LogListener, AutoCloseable {
     try {
       if (given != null) {
         startNewIncarnation(given);
-      } else if (moved) {
-        startNewIncarnation(new LogLostException(opener.directory(), ADDRESS_CHANGED));
       } else if (!(health instanceof LogHealth.Removed)) {
         reopen();
       } else if (isEnrolled.getAsBoolean()) {
@@ -244,7 +221,6 @@ public final class LogSupervisor implements LogListener, AutoCloseable {
     log.close();
     var next = opener.openNewIncarnation(why, statePolicy);
     lost = null;
-    moved = false;
     statePolicy = LogOpener.StatePolicy.KEEP;
     log = next;
     currentLog.replace(next);

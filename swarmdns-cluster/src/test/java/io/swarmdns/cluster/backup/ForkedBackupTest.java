@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ForkedBackupTest {
   private static final long END = Long.MAX_VALUE;
-  private static final int UNLINKED = FeatureLevel.ONE_HISTORY - 1;
+  private static final int UNLINKED = 10;
   private static final SavedGroup.Fork NO_FORK = SavedGroup.Fork.getDefaultInstance();
 
   private final List<JournalledGroup> groups = new ArrayList<>();

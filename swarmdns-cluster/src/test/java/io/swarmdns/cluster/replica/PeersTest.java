@@ -121,7 +121,7 @@ class PeersTest {
         1,
         0,
         LogEntry.newBuilder()
-            .setFormat(FeatureLevel.FIRST)
+            .setFormat(FeatureLevel.CURRENT)
             .setSettings(change)
             .build()
             .toByteArray());

@@ -13,7 +13,6 @@ import io.grpc.Deadline;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.replica.HolderChannels;
 import io.swarmdns.cluster.request.DnsRequestHandler.Outcome;
@@ -153,13 +152,6 @@ class RequestForwarderTest {
     settings = settings.with(SettingsChange.newBuilder().addSet(setting).build());
   }
 
-  private void setLevel(int level) {
-    set(
-        Setting.newBuilder()
-            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))
-            .setFeatureLevel(level));
-  }
-
   @SuppressWarnings("NullAway") // The tests choose the holders, so no routes are needed.
   private RequestForwarder forwarder(Duration hedge, Duration timeout) {
     return new RequestForwarder(
@@ -180,7 +172,6 @@ class RequestForwarderTest {
 
   @Test
   void theNextHolderGetsTheSameUpdateWhileTheFirstIsSilent() throws InterruptedException {
-    setLevel(FeatureLevel.HEDGED_UPDATES);
     var first = silent();
     var second = answering(Rcode.NXDOMAIN);
     assertEquals(
@@ -191,7 +182,6 @@ class RequestForwarderTest {
 
   @Test
   void aBrokenCallOrAServfailLeadsToTheNextHolderAtOnce() throws InterruptedException {
-    setLevel(FeatureLevel.HEDGED_UPDATES);
     var unused = silent();
     forward(
         forwarder(LONG, LONG),
@@ -206,7 +196,6 @@ class RequestForwarderTest {
 
   @Test
   void anUpdateEndsAtItsDeadline() throws InterruptedException {
-    setLevel(FeatureLevel.HEDGED_UPDATES);
     assertEquals(
         Optional.of(Outcome.RESULT_UNKNOWN),
         forward(forwarder(SHORT, DEADLINE), UPDATE, silent(), silent()));
@@ -214,7 +203,6 @@ class RequestForwarderTest {
 
   @Test
   void theFenceAndTheUpdateShareOneDeadline() throws InterruptedException {
-    setLevel(FeatureLevel.HEDGED_UPDATES);
     var first = new Holder(Status.UNAVAILABLE);
     first.reportsFence = false;
     forward(forwarder(LONG, LONG), UPDATE, first, answering(Rcode.NOERROR));
@@ -224,7 +212,6 @@ class RequestForwarderTest {
 
   @Test
   void aRepeatedUpdateHasTheFenceThatTheHolderHasReported() throws InterruptedException {
-    setLevel(FeatureLevel.HEDGED_UPDATES);
     var holder = new Holder(Status.OK, fence(70));
     var forwarder = forwarder(LONG, LONG);
     assertEquals(Optional.of(Outcome.MOVING), forward(forwarder, UPDATE, holder));
@@ -236,7 +223,6 @@ class RequestForwarderTest {
 
   @Test
   void theNextHolderReportsTheFenceWhileTheFirstIsSilent() throws InterruptedException {
-    setLevel(FeatureLevel.HEDGED_UPDATES);
     var first = silent();
     first.reportsFence = false;
     var second = answering(Rcode.NOERROR);
@@ -248,7 +234,6 @@ class RequestForwarderTest {
   /// The leader may have applied the first copy, and then forgotten its outcome.
   @Test
   void theFenceIsNotRenewedAfterACallThatMayHaveBeenApplied() throws InterruptedException {
-    setLevel(FeatureLevel.HEDGED_UPDATES);
     var broken = new Holder(Status.UNAVAILABLE);
     assertEquals(
         Optional.of(Outcome.RESULT_UNKNOWN),
@@ -257,7 +242,6 @@ class RequestForwarderTest {
 
   @Test
   void aRefusalDoesNotCountWhileAnotherHolderMayApplyItsCopy() throws InterruptedException {
-    setLevel(FeatureLevel.HEDGED_UPDATES);
     assertEquals(
         Optional.of(Outcome.RESULT_UNKNOWN),
         forward(forwarder(SHORT, DEADLINE), UPDATE, silent(), answering(Rcode.NOTAUTH)));
@@ -266,7 +250,6 @@ class RequestForwarderTest {
 
   @Test
   void aRefusalCountsIfNoOtherHolderHasACopy() throws InterruptedException {
-    setLevel(FeatureLevel.HEDGED_UPDATES);
     var gated =
         GatedCall.onChannel(silent(), () -> CompletableFuture.completedFuture(Status.UNAVAILABLE));
     var unused = silent();
@@ -284,14 +267,7 @@ class RequestForwarderTest {
   }
 
   @Test
-  void aClusterWithAnOlderNodeSendsNoSecondCopy() throws InterruptedException {
-    setLevel(FeatureLevel.HEDGED_UPDATES - 1);
-    assertNotSentAgain();
-  }
-
-  @Test
   void anUpdateOfASecondaryZoneIsNotSentAgain() throws InterruptedException {
-    setLevel(FeatureLevel.HEDGED_UPDATES);
     set(
         Setting.newBuilder()
             .setKey(Settings.key(Kind.PRIMARY_SOURCE, ZONE.toString()))

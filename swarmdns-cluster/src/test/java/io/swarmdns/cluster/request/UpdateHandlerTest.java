@@ -30,7 +30,7 @@ class UpdateHandlerTest {
             .setPlacedZone(PlacedZone.newBuilder().setGroup(1));
     var entry =
         LogEntry.newBuilder()
-            .setFormat(FeatureLevel.FIRST)
+            .setFormat(FeatureLevel.CURRENT)
             .setSettings(SettingsChange.newBuilder().addSet(placed));
     state.apply(1, 0, entry.build().toByteArray());
     var updates = new UpdateHandler(state::settings, _ -> Optional.empty());

@@ -75,27 +75,31 @@ class IncarnationFileTest {
   void anIncarnationIsRememberedAfterItsGroupHasBeenDeleted() throws IOException {
     var files = new ClusterFiles(directory);
     var group = Files.createDirectories(files.group(3, 1));
-    var location =
-        new LogLocation(
-            3,
-            1,
-            0,
-            group.resolve("log"),
-            group.resolve(LogLocation.INCARNATION_FILE),
-            group.resolve("contact"),
-            GROUP,
-            0,
-            LogLocation.StartMode.JOIN,
-            () -> true);
+    var numbered = location(group, 1);
+    var unnumbered = location(group, 0);
     var retired = new RetiredIncarnations(files);
-    assertEquals(0, retired.highest(location, 0, 12));
-    assertEquals(2500, retired.highest(location, 2, 11), "version 0.2.0 has left no record");
+    assertEquals(0, retired.highest(numbered, 0));
+    assertEquals(2500, retired.highest(unnumbered, 2), "version 0.2.0 has left no record");
 
-    int used = location.incarnation().nextAbove(4000);
+    int used = numbered.incarnation().nextAbove(4000);
     retired.record(group);
     FileTrees.delete(group);
 
-    assertEquals(used, retired.highest(location, 0, 12));
-    assertEquals(used, retired.highest(location, 0, 11));
+    assertEquals(used, retired.highest(numbered, 0));
+    assertEquals(used, retired.highest(unnumbered, 0));
+  }
+
+  private static LogLocation location(Path group, int assignment) {
+    return new LogLocation(
+        3,
+        1,
+        assignment,
+        group.resolve("log"),
+        group.resolve(LogLocation.INCARNATION_FILE),
+        group.resolve("contact"),
+        GROUP,
+        0,
+        LogLocation.StartMode.JOIN,
+        () -> true);
   }
 }

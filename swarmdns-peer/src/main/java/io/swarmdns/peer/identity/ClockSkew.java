@@ -18,6 +18,7 @@ public record ClockSkew(Map<String, Duration> offsets) {
   /// timestamps are accepted up to five minutes in the future.
   static final Duration SKEW_THRESHOLD = Duration.ofMinutes(2);
 
+  private static final String RISK = ", so the nodes may reject each other's certificates";
   private static final int NAMED_MAX = 5;
 
   public ClockSkew {
@@ -76,7 +77,7 @@ public record ClockSkew(Map<String, Duration> offsets) {
             .allMatch(other -> agree(own, other) || own.compareTo(other) < 0);
   }
 
-  /// Returns a warning that describes the clock skew and the remedy, or empty if all clocks agree.
+  /// Returns a warning that describes the clock skew, or empty if all clocks agree.
   public Optional<String> warning() {
     if (offsets.values().stream()
         .allMatch(a -> offsets.values().stream().allMatch(b -> agree(a, b)))) {
@@ -92,19 +93,17 @@ public record ClockSkew(Map<String, Duration> offsets) {
               + names(new TreeMap<>(offsets).keySet())
               + " differ by "
               + text(most.minus(least))
-              + ": correct the wrong clocks. Clock skew can make"
-              + " nodes reject each other's certificates");
+              + RISK);
     }
     var sentences = new ArrayList<String>();
     wrong.forEach((node, off) ->
         sentences.add(
             node + " is " + text(off.abs()) + (off.isNegative() ? " behind" : " ahead of")));
     return Optional.of(
-        "correct the clock of "
-            + names(wrong.keySet())
-            + ": "
+        "the clock of "
             + String.join(", ", sentences.subList(0, Math.min(NAMED_MAX, sentences.size())))
-            + " most other nodes. Clock skew can make nodes reject each other's certificates");
+            + " most other nodes"
+            + RISK);
   }
 
   private static String names(Collection<String> nodes) {

@@ -84,7 +84,7 @@ public sealed interface MemberChange {
     }
   }
 
-  /// Changes a member's network address.
+  /// Changes the network address of the leader.
   record Move(String peerId, String host, int port) implements MemberChange {}
 
   /// Describes this change for log messages.
@@ -154,8 +154,9 @@ public sealed interface MemberChange {
       }
       case Move(var peerId, var host, var port) -> {
         var member = byId.get(peerId);
-        if (member == null) {
-          throw new MemberChangeRefusedException(peerId + " is not a member of the replicated log");
+        if (member == null || !peerId.equals(leader)) {
+          throw new MemberChangeRefusedException(
+              peerId + " is not the leader of the replicated log");
         }
         byId.put(peerId, member.at(host, port));
       }

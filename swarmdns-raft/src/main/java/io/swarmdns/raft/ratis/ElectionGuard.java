@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -28,6 +29,7 @@ final class ElectionGuard {
   private final HardStateFile hardState;
   private final LeaderMonitor leader;
   private final BooleanSupplier isWithdrawn;
+  private final Predicate<String> mayLead;
   private final Supplier<RaftServer.@Nullable Division> division;
   private volatile boolean isAppending;
 
@@ -45,17 +47,22 @@ final class ElectionGuard {
       HardStateFile hardState,
       LeaderMonitor leader,
       BooleanSupplier isWithdrawn,
+      Predicate<String> mayLead,
       Supplier<RaftServer.@Nullable Division> division) {
     this.lostTail = lostTail;
     this.hardState = hardState;
     this.leader = leader;
     this.isWithdrawn = isWithdrawn;
+    this.mayLead = mayLead;
     this.division = division;
   }
 
   /// Responds to another node's vote request. A granted vote is persisted first.
   RequestVoteReplyProto vote(RequestVoteRequestProto request, VoteRpc ratis) throws IOException {
     requireParticipation();
+    if (!mayLead.test(request.getServerRequest().getRequestorId().toStringUtf8())) {
+      throw new IOException("the candidate runs a version that is too old to lead");
+    }
     if (request.getPreVote()) {
       leader.awaitDecision();
     }

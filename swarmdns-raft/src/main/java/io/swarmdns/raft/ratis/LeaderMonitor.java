@@ -120,7 +120,7 @@ final class LeaderMonitor implements AutoCloseable {
 
   /// Returns the time until the next check.
   private Duration checkContact() {
-    var interval = options.leaderHeartbeatInterval();
+    var interval = options.timing().heartbeatInterval();
     var silenceMax = interval.multipliedBy(2).plus(HEARTBEAT_TOLERANCE);
     var current = division.get();
     if (current == null) {
@@ -220,14 +220,14 @@ final class LeaderMonitor implements AutoCloseable {
             ElectionTimer.startElection(current, lost.last().term());
           }
         };
-    schedule(election, options.leaderHeartbeatInterval().multipliedBy(2L * earlierCandidates));
+    schedule(election, options.timing().heartbeatInterval().multipliedBy(2L * earlierCandidates));
   }
 
   /// Waits for step 2 if it is imminent. All followers lose the leader at about the same time, and
   /// a pre-vote must not fail because it has arrived a moment too early.
   void awaitDecision() throws IOException {
     try {
-      var _ = decided.await(options.leaderHeartbeatInterval().toNanos(), TimeUnit.NANOSECONDS);
+      var _ = decided.await(options.timing().heartbeatInterval().toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted while waiting for the leader", e);

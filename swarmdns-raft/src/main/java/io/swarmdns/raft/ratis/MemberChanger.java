@@ -4,7 +4,6 @@ import io.swarmdns.raft.log.LogMember;
 import io.swarmdns.raft.log.LogUnavailableException;
 import io.swarmdns.raft.log.LogUnavailableException.Reason;
 import io.swarmdns.raft.log.MemberChange;
-import io.swarmdns.raft.log.MemberChangeRefusedException;
 import io.swarmdns.raft.log.NotLeaderException;
 import io.swarmdns.raft.log.OutcomeUnknownException;
 import io.swarmdns.raft.log.Successors;
@@ -16,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -39,8 +37,7 @@ import org.slf4j.LoggerFactory;
 /// next requests votes.
 ///
 /// Ratis 3.3 ignores a configuration change that affects only addresses. [RaftConnections] makes
-/// such a change unnecessary. If some nodes run an older version of SwarmDNS, however, a member
-/// whose address has changed is removed and rejoins with a new peer ID.
+/// such a change unnecessary, except for a sole member.
 final class MemberChanger {
   private static final Logger LOG = LoggerFactory.getLogger(MemberChanger.class);
   private static final int CALL_ATTEMPTS = 3;
@@ -54,10 +51,6 @@ final class MemberChanger {
   private final RatisRequests requests;
   private final RaftConnections connections;
   private final AtomicBoolean busy = new AtomicBoolean();
-
-  /// The IDs of peers that were removed because their address changed. These IDs cannot be added
-  /// again, because nodes of older versions keep using the old addresses.
-  private final Set<String> moved = ConcurrentHashMap.newKeySet();
 
   MemberChanger(RatisLogOptions options, RatisRequests requests, RaftConnections connections) {
 
@@ -104,20 +97,10 @@ final class MemberChanger {
     }
     StagedListeners.settle(division);
     var before = RatisPeers.members(division.getRaftConf());
-    switch (change) {
-      case MemberChange.Move(var peerId, _, _) -> {
-        var now = change.apply(before, options.peerId());
-        if (peerId.equals(options.peerId())) {
-          moveLeader(server, division, before, now);
-        } else {
-          moved.add(peerId);
-          apply(server, new MemberChange.Remove(peerId), now);
-        }
-      }
-      case MemberChange.Add(var listener) when moved.contains(listener.peerId()) ->
-          throw new MemberChangeRefusedException(
-              listener.peerId() + " has changed its address, and must rejoin with a new peer ID");
-      default -> apply(server, change, before);
+    if (change instanceof MemberChange.Move) {
+      moveLeader(server, division, before, change.apply(before, options.peerId()));
+    } else {
+      apply(server, change, before);
     }
   }
 

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
@@ -24,8 +24,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 ///   renewed
 /// @param trust validates the certificates of other nodes
 /// @param access determines the peer IDs that each caller may use
-/// @param hasFrequentHeartbeats tests whether every possible leader keeps to the
-///   [Timing#heartbeatInterval]
+/// @param mayLead tests whether a peer ID can get this node's vote
 public record RatisLogOptions(
     Path directory,
     String peerId,
@@ -41,7 +40,7 @@ public record RatisLogOptions(
     Bounds bounds,
     DiskReserve diskReserve,
     Optional<SharedHeartbeats> heartbeats,
-    BooleanSupplier hasFrequentHeartbeats) {
+    Predicate<String> mayLead) {
   /// The timeouts of the Raft protocol.
   ///
   /// @param heartbeatInterval the longest time between a leader's requests to a follower. It
@@ -181,14 +180,6 @@ public record RatisLogOptions(
     return port == 0;
   }
 
-  /// Returns the heartbeat interval that a follower can expect. For a leader of version 0.3.0, it
-  /// is half of the shortest election timeout.
-  Duration leaderHeartbeatInterval() {
-    return hasFrequentHeartbeats.getAsBoolean()
-        ? timing.heartbeatInterval()
-        : timing.electionMin().dividedBy(2);
-  }
-
   RecoveryInterceptor interceptor() {
     return new RecoveryInterceptor(access::recovery, access::isSuspended);
   }
@@ -224,7 +215,7 @@ public record RatisLogOptions(
         Bounds.DEFAULT,
         DiskReserve.DEFAULT,
         Optional.empty(),
-        () -> false);
+        _ -> true);
   }
 
   /// Returns a copy with different timeouts.
@@ -254,16 +245,16 @@ public record RatisLogOptions(
 
   /// Returns a copy that combines its heartbeats with those of other logs while it is idle.
   public RatisLogOptions sharing(Optional<SharedHeartbeats> shared) {
-    return withHeartbeats(shared, hasFrequentHeartbeats);
+    return withPeers(shared, mayLead);
   }
 
-  /// Returns a copy with a different condition for [#hasFrequentHeartbeats].
-  public RatisLogOptions expectingFrequentHeartbeats(BooleanSupplier condition) {
-    return withHeartbeats(heartbeats, condition);
+  /// Returns a copy with a different condition for [#mayLead].
+  public RatisLogOptions votingOnlyFor(Predicate<String> condition) {
+    return withPeers(heartbeats, condition);
   }
 
-  private RatisLogOptions withHeartbeats(
-      Optional<SharedHeartbeats> shared, BooleanSupplier areFrequent) {
+  private RatisLogOptions withPeers(
+      Optional<SharedHeartbeats> shared, Predicate<String> candidates) {
     return new RatisLogOptions(
         directory,
         peerId,
@@ -279,7 +270,7 @@ public record RatisLogOptions(
         bounds,
         diskReserve,
         shared,
-        areFrequent);
+        candidates);
   }
 
   private RatisLogOptions copy(
@@ -303,6 +294,6 @@ public record RatisLogOptions(
         newBounds,
         newReserve,
         heartbeats,
-        hasFrequentHeartbeats);
+        mayLead);
   }
 }

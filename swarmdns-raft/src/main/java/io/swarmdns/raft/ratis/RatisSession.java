@@ -164,7 +164,12 @@ final class RatisSession
             connections,
             new GroupAccess(options, this),
             new ElectionGuard(
-                lostTail, hardState, leaderMonitor, writeMonitor::isWithdrawn, () -> division),
+                lostTail,
+                hardState,
+                leaderMonitor,
+                writeMonitor::isWithdrawn,
+                options.mayLead(),
+                () -> division),
             quorum,
             writeMonitor);
     try {

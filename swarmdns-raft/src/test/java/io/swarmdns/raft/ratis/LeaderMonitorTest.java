@@ -43,16 +43,14 @@ final class LeaderMonitorTest {
   private static final Duration FAILOVER = HEARTBEAT.multipliedBy(5);
 
   private final CompletableFuture<Void> thawed = new CompletableFuture<>();
-  private volatile boolean hasFrequentHeartbeats = true;
+  private volatile String tooOld = "";
   private RatisCluster cluster;
 
   @BeforeEach
   void create(@TempDir Path directory) throws Exception {
     cluster =
         new RatisCluster(
-            directory,
-            options ->
-                options.with(TIMING).expectingFrequentHeartbeats(() -> hasFrequentHeartbeats));
+            directory, options -> options.with(TIMING).votingOnlyFor(peer -> !peer.equals(tooOld)));
   }
 
   @AfterEach
@@ -87,6 +85,14 @@ final class LeaderMonitorTest {
     commitWithout("n1");
     freezeLeader();
     awaitLeaderOfSecondTerm("witness");
+  }
+
+  @Test
+  void aCandidateThatIsTooOldGetsNoVote() throws Exception {
+    var candidates = awaitEqualLogs(cluster.start(3));
+    tooOld = candidates.getFirst();
+    cluster.stop("n0");
+    awaitLeaderOfSecondTerm(candidates.getLast());
   }
 
   @Test
@@ -145,14 +151,6 @@ final class LeaderMonitorTest {
     awaitEqualLogs(cluster.start(3));
     blockLoops(RatisCluster.field(transport(), "connections"));
     Poll.throughout(FAILOVER, "n0 leads in the first term", this::followersAreInFirstTerm);
-  }
-
-  @Test
-  void timeoutsAreLongWhileALeaderMayHaveRareHeartbeats() throws Exception {
-    hasFrequentHeartbeats = false;
-    awaitEqualLogs(cluster.start(3));
-    freezeLeader();
-    Poll.throughout(FAILOVER, "no election begins", this::followersAreInFirstTerm);
   }
 
   @Test

@@ -79,9 +79,6 @@ final class RatisSafetyTest {
   /// No election starts unless a test starts it.
   private static final Duration NEVER = Duration.ofMinutes(10);
 
-  private static final Timing TIMING =
-      new Timing(Duration.ofMillis(100), NEVER, NEVER.plusSeconds(1), NEVER, NEVER, NEVER, NEVER);
-
   private final List<RaftConnections> connections = new ArrayList<>();
   private final Map<String, ManagedChannel> channels = new HashMap<>();
   private final CompletableFuture<Void> appendPaused = new CompletableFuture<>();
@@ -98,14 +95,18 @@ final class RatisSafetyTest {
   @BeforeEach
   void start(@TempDir Path directory) throws Exception {
     this.directory = directory;
-    cluster =
-        new RatisCluster(
-            directory, options -> options.with(TIMING).expectingFrequentHeartbeats(() -> false));
+    cluster = new RatisCluster(directory, options -> options.with(timing(options.peerId())));
     cluster.start(3);
     cluster.proposeAndAwaitIdle("common");
     follower = cluster.division(FOLLOWER);
     end = follower.getRaftLog().getLastEntryTermIndex();
     term = end.getTerm();
+  }
+
+  /// A follower suspects the leader after a few of its own heartbeat intervals.
+  private static Timing timing(String peerId) {
+    var heartbeat = peerId.equals(LEADER) ? Duration.ofMillis(100) : NEVER.dividedBy(2);
+    return new Timing(heartbeat, NEVER, NEVER.plusSeconds(1), NEVER, NEVER, NEVER, NEVER);
   }
 
   @AfterEach

@@ -23,6 +23,7 @@ import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.ProblemMarkers;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -58,30 +59,21 @@ final class BackupServices {
   ClusterVaults start(ClusterContext cluster, Monitoring monitoring) {
     var section = options.configuration().backup();
     var holders = new VaultRegistry(cluster, vault, section.vaults());
-    holders.startChecks();
     monitoring.addFailures(holders::warnings);
 
     var schedule =
         new BackupScheduler.Schedule(section.every(), section.journalDelay(), section.copies());
     var scheduler = new BackupScheduler(cluster, vault, holders, schedule);
-    scheduler.start();
     monitoring.addProblem(() -> NodeWarnings.ofJournal(scheduler.journals()));
 
-    new BackupCopyReconciler(cluster, vault, holders, section.copies()).start();
-    new FileBackupScheduler(cluster, vault, holders, fileBackups).start();
-
     var maintenance = new VaultJobs(cluster, vault, holders, options.vaultMaintenance());
-    maintenance.start();
     monitoring.addFailures(maintenance::problems);
     Supplier<BackupSummary> summary =
         () -> BackupSummaryCollector.of(cluster.settings(), maintenance, Instant.now());
 
     monitoring.addMetrics(new BackupMetrics(summary, scheduler::journals));
 
-    new DnssecKeyEscrow(cluster).start();
-
     var issuerKeys = new IssuerKeyReconciler(cluster);
-    issuerKeys.start();
     monitoring.addProblems(issuerKeys::warnings);
 
     var retention =
@@ -91,8 +83,36 @@ final class BackupServices {
             cluster.groups(),
             cluster.clock(),
             cluster.random());
-    retention.start(cluster.timer(), cluster.workers());
+    atFloor(
+        cluster,
+        () -> {
+          holders.startChecks();
+          scheduler.start();
+          new BackupCopyReconciler(cluster, vault, holders, section.copies()).start();
+          new FileBackupScheduler(cluster, vault, holders, fileBackups).start();
+          maintenance.start();
+          new DnssecKeyEscrow(cluster).start();
+          issuerKeys.start();
+          retention.start(cluster.timer(), cluster.workers());
+        });
     return new ClusterVaults(cluster, vault, holders);
+  }
+
+  /// The nodes of older releases place and expire backups by other rules, so the vaults stay
+  /// untouched until none of these nodes runs.
+  private static void atFloor(ClusterContext cluster, Runnable start) {
+    if (!cluster.settings().isBelowFloor()) {
+      start.run();
+      return;
+    }
+    var isStarted = new AtomicBoolean();
+    cluster
+        .state()
+        .subscribeSettings((now, _) -> {
+          if (!now.isBelowFloor() && !isStarted.getAndSet(true)) {
+            cluster.workers().execute(start);
+          }
+        });
   }
 
   /// An unreadable vault is logged but does not fail the start, because the node must still answer

@@ -21,7 +21,7 @@ public final class WarningTracker {
   public List<Problem> update(List<Problem> warnings, Instant now) {
     var next = new LinkedHashMap<String, Problem>();
     for (var warning : new LinkedHashSet<>(warnings)) {
-      var key = warning.releasedCode() + " " + warning.subject();
+      var key = warning.code() + " " + warning.subject();
       if (next.containsKey(key)) {
         key += " " + warning.message();
       }

@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -60,13 +59,6 @@ class ProblemTableTest {
                   dedicated.stream().map(ProblemKind::code).collect(Collectors.joining("|")));
       assertTrue(rules.contains(selector), "config/alerts.yaml needs " + selector);
     }
-  }
-
-  @Test
-  void releasedCodesLeadToTheirKinds() {
-    Stream.of(ProblemKind.values())
-        .forEach(kind -> assertEquals(Optional.of(kind), ProblemKind.of(kind.releasedCode())));
-    assertEquals(Optional.of(ProblemKind.EDITOR_STALLED), ProblemKind.of("editor 3"));
   }
 
   @Test

@@ -91,13 +91,11 @@ tests:
       - {series: 'swarmdns_swarm_disk_warning_bytes{job="dns", instance="small"}', values: "40000000x10"}
       - {series: 'swarmdns_swarm_disk_free_bytes{job="dns", instance="low"}', values: "30000000x10"}
       - {series: 'swarmdns_swarm_disk_warning_bytes{job="dns", instance="low"}', values: "40000000x10"}
-      - {series: 'swarmdns_swarm_disk_free_bytes{job="dns", instance="old"}', values: "180000000x10"}
     promql_expr_test:
       - eval_time: 8m
         expr: count by (instance) (ALERTS{alertname="SwarmdnsDiskLow", alertstate="firing"})
         exp_samples:
           - {labels: '{instance="low"}', value: 1}
-          - {labels: '{instance="old"}', value: 1}
 
   - name: five nodes are restarted, each while it is the leader; a two-node cluster has one voter
     interval: 1m

@@ -13,7 +13,6 @@ import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.Declarations;
 import io.swarmdns.proto.DeclaredZone;
 import io.swarmdns.proto.SecondarySetting;
-import io.swarmdns.proto.ZonePrivacyRequest;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -128,7 +127,6 @@ record MigrationPlanner(
   /// that the old server transfers from this cluster are left out.
   private List<LegacyZone> zones(LegacyTransferAccess access) throws InterruptedException {
     var known = access.knownKeys();
-    var privacyProblem = privacyProblem();
     var zones = new ArrayList<LegacyZone>();
     for (var zone : server.zones()) {
       zone.keys().filter(name -> !known.contains(name)).forEach(name -> noteMissingKey(zone, name));
@@ -137,8 +135,6 @@ record MigrationPlanner(
         noteSecondaryOfCluster(zone);
       } else if (usable.isEmpty()) {
         skip(zone, "all primary servers of the zone need a TSIG key that is not available");
-      } else if (zone.isPrivate() && privacyProblem.isPresent()) {
-        skip(zone, "the zone must be private, which the cluster refuses: " + privacyProblem.get());
       } else if (zone.primaries().isEmpty() && access.route(usable.get()).isEmpty()) {
         skip(zone, UNREACHABLE_VIEW);
       } else if (cluster
@@ -154,20 +150,6 @@ record MigrationPlanner(
       }
     }
     return zones;
-  }
-
-  /// Checks that all nodes support private zones. An older node would create a public zone.
-  private Optional<String> privacyProblem() throws InterruptedException {
-    try {
-      if (server.zones().stream().anyMatch(LegacyZone::isPrivate)) {
-        var request = ZonePrivacyRequest.newBuilder().setCheckOnly(true).build();
-        session.cluster().call(admin -> admin.setZonePrivacy(request));
-      }
-      return Optional.empty();
-    } catch (CommandFailure e) {
-      e.rethrowIfUnreachable();
-      return Optional.of(String.join("; ", e.lines()));
-    }
   }
 
   /// The plan knows only the nodes' listen addresses, which can differ from their source addresses.

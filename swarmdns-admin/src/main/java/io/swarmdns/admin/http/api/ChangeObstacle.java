@@ -58,6 +58,7 @@ record ChangeObstacle(String problem, String advice, List<Integer> groups) {
         case LEADER_DISK_FULL ->
             forAllZones(NO_CHANGES, "The leader's disk is full. " + diskAdvice(status));
         case LEADER_STALLED -> forAllZones(NO_CHANGES, STALLED);
+        case BELOW_FLOOR -> forAllZones(NO_CHANGES, "Upgrade or stop the nodes that are too old.");
       };
     }
     var stalled = status.getStalledGroupsList();

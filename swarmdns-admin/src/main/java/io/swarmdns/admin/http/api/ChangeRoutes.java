@@ -10,14 +10,11 @@ import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.ApiNames;
 import io.swarmdns.admin.http.Route;
 import io.swarmdns.admin.rpc.Diagnostics;
-import io.swarmdns.admin.zone.edit.ChangesetExpansion;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.proto.ChangeResult;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.DiffRequest;
 import io.swarmdns.proto.Done;
-import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneFields;
@@ -108,9 +105,7 @@ public final class ChangeRoutes {
     changeset
         .getPreconditionsList()
         .forEach(condition -> call.requireZone(ApiNames.zone(condition.getOrigin())));
-    // The holder of the zone may run an earlier release.
-    var request = EditRequest.newBuilder().setChangeset(changeset).build();
-    commitOrPlan(call, ChangesetExpansion.of(request, call.settings()).getChangeset().toBuilder());
+    commitOrPlan(call, changeset);
   }
 
   private static void undo(ApiCall call) throws IOException {
@@ -118,11 +113,8 @@ public final class ChangeRoutes {
     var edit = ZoneEdit.newBuilder().setChangeId(changeId(call));
     if (serial >= 0) {
       edit.setUndo((int) serial);
-    } else if (call.settings().featureLevel() >= FeatureLevel.DYNAMIC_HISTORY) {
-      edit.setUndoLast(true);
     } else {
-      throw ApiException.invalid(
-          "parameter 'serial' is required until all nodes are upgraded; see the zone's history");
+      edit.setUndoLast(true);
     }
     commitOrPlan(call, ApiEditSubmitter.changeset(call.zone(), edit));
   }
@@ -213,7 +205,6 @@ public final class ChangeRoutes {
   private static void generate(ApiCall call, ImportHeader.Builder header)
       throws IOException, InterruptedException {
     call.requireKnownParameters();
-    SettingsWriter.requireLevel(call.settings(), FeatureLevel.REWRITTEN_EXPORTS);
     ApiEditSubmitter.ChunkSource noText = () -> new byte[0];
     call.reply(
         call.isDryRun()

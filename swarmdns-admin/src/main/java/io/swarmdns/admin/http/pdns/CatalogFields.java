@@ -40,9 +40,6 @@ record CatalogFields(ApiCall call, ZoneId zone, JsonFields fields) {
     var now = call.settings();
     if (wantsProducer() != isProducer()) {
       call.requireLevel(AdminPolicy.Level.OWNER, "creating or converting a Producer zone");
-      if (wantsProducer()) {
-        DnssecFields.requireUpgraded(call, "creating a Producer zone");
-      }
     }
     var wanted = wantedCatalog();
     if (wanted.isEmpty() || wanted.equals(catalog(now, zone.toString()))) {
@@ -61,7 +58,6 @@ record CatalogFields(ApiCall call, ZoneId zone, JsonFields fields) {
       throw ApiException.invalid("a zone cannot be its own catalog");
     }
     call.requireZone(ApiNames.zone(wanted));
-    DnssecFields.requireUpgraded(call, "setting 'catalog'");
   }
 
   private boolean isProducer() {

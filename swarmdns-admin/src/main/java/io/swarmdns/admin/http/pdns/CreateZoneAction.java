@@ -108,7 +108,7 @@ record CreateZoneAction(ApiCall call, ZoneId zone, JsonFields fields) {
     call.edits()
         .importZone(
             header(call.zone()).setPrivate(zone.getPrivate()).setSign(false),
-            chunks(NewZoneText.placeholderSoa(call) + NewZoneText.PLACEHOLDER_NS));
+            chunks(NewZoneText.placeholderSoa() + NewZoneText.PLACEHOLDER_NS));
   }
 
   /// Secondary zones and catalogs also start as an import, but the zone defaults do not sign them.

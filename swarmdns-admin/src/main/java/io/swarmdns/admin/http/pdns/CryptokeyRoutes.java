@@ -6,15 +6,12 @@ import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.Route;
 import io.swarmdns.authority.dnssec.ManualKeys;
-import io.swarmdns.authority.settings.FeatureLevel;
-import io.swarmdns.proto.EndSigningRequest;
 import io.swarmdns.proto.KeyChange;
 import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.proto.SigningKey.Stage;
 import io.swarmdns.proto.ZoneKeyInfo;
 import io.swarmdns.proto.ZoneSigning;
 import io.swarmdns.zone.sign.KeyData;
-import io.swarmdns.zone.sign.SigningAlgorithm;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -97,8 +94,8 @@ final class CryptokeyRoutes {
   }
 
   /// Whether a request for a first, ordinary KSK enables signing like the zone's field `dnssec`.
-  /// That is all that a cluster with older nodes can do. It also resumes signing with keys that may
-  /// still have a DS record, because a new key would make the zone bogus.
+  /// That resumes signing with keys that may still have a DS record, because a new key would make
+  /// the zone bogus.
   private static boolean usesPolicy(ApiCall call, DnssecFields zone, KeyChange.Builder change) {
     var key = change.getAdd();
     if (zone.isSigned()
@@ -107,12 +104,6 @@ final class CryptokeyRoutes {
         || (key.getFlags() & KeyData.ENTRY_POINT) == 0
         || !key.getPrivateKey().isEmpty()) {
       return false;
-    }
-    if (call.settings().featureLevel() < FeatureLevel.DNSSEC_SAFETY) {
-      return change.getBits() == 0
-          || SigningAlgorithm.of(key.getAlgorithm())
-              .filter(each -> each.defaultBits() == change.getBits())
-              .isPresent();
     }
     return key.getAlgorithm() == 0
         && change.getBits() == 0
@@ -138,19 +129,12 @@ final class CryptokeyRoutes {
   }
 
   private static void delete(ApiCall call) throws IOException {
-    var keys = keys(call);
-    var key = find(keys, call.pathParameter("id"));
-    if (keys.size() == 1 && call.settings().featureLevel() < FeatureLevel.DNSSEC_SAFETY) {
-      call.admin()
-          .endSigning(EndSigningRequest.newBuilder().setOrigin(call.zone().toString()).build());
-    } else {
-      var _ = submit(call, KeyChange.newBuilder().setRemove(CryptokeyJson.id(key)));
-    }
+    var key = find(keys(call), call.pathParameter("id"));
+    var _ = submit(call, KeyChange.newBuilder().setRemove(CryptokeyJson.id(key)));
     call.replyEmpty();
   }
 
   private static ZoneSigning submit(ApiCall call, KeyChange.Builder change) {
-    DnssecFields.requireUpgraded(call, "changing single DNSSEC keys");
     var request =
         SignZoneRequest.newBuilder().setOrigin(call.zone().toString()).setKeyChange(change);
     var reply = call.admin().signZone(request.build());

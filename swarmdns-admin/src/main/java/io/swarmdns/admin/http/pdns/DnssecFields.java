@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.JsonFields;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.EndSigningRequest;
@@ -127,9 +126,6 @@ record DnssecFields(Settings settings, ZoneInfo zone) {
         throw ApiException.invalid(
             "cannot change 'dnssec' or 'nsec3param', because the zone is signed elsewhere; replace its records, or see swarmctl dnssec import");
       }
-      if (!chain(fields).hashing().equals(Nsec3Hashing.getDefaultInstance())) {
-        requireUpgraded(call, "NSEC3 with a salt or iterations");
-      }
     }
   }
 
@@ -251,13 +247,6 @@ record DnssecFields(Settings settings, ZoneInfo zone) {
     var reader = new GetZoneAction(call, ZoneId.parse(zone.getOrigin()));
     for (int polls = 0; polls < SIGNING_POLLS && !reader.info().getIsSigned(); polls++) {
       Thread.sleep(SIGNING_POLL);
-    }
-  }
-
-  /// Rejects a feature whose fields an older node would ignore if the request were routed to it.
-  static void requireUpgraded(ApiCall call, String feature) {
-    if (call.settings().featureLevel() < FeatureLevel.DNSSEC_SAFETY) {
-      throw ApiException.invalid(feature + " is not possible until all nodes have been upgraded");
     }
   }
 

@@ -4,7 +4,6 @@ import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.ApiNames;
 import io.swarmdns.admin.http.JsonFields;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
@@ -36,15 +35,10 @@ record NewZoneText(ApiCall call, ZoneId zone, JsonFields fields, List<RRsetJson>
   /// clients expect to read an SOA record from a new zone.
   private static final String UNKNOWN_SERVER = "a.misconfigured.dns.server.invalid.";
 
-  /// Returns the SOA of a secondary zone without data. Any transferred serial supersedes 0, and the
-  /// short MINIMUM limits negative caching at older nodes.
-  static String placeholderSoa(ApiCall call) {
+  /// Returns the SOA of a secondary zone without data. Any transferred serial supersedes 0.
+  static String placeholderSoa() {
     return "@ 3600 SOA %s hostmaster 0 10800 3600 604800 %d\n"
-        .formatted(
-            call.settings().featureLevel() < FeatureLevel.DRAINS
-                ? Placeholders.NAME
-                : Placeholders.SUSPENDED,
-            Placeholders.TTL_SECONDS);
+        .formatted(Placeholders.SUSPENDED, Placeholders.TTL_SECONDS);
   }
 
   boolean hasData() {
@@ -76,7 +70,7 @@ record NewZoneText(ApiCall call, ZoneId zone, JsonFields fields, List<RRsetJson>
     if (!apex.containsKey(RrType.SOA)) {
       var first =
           servers.isEmpty() ? apex.getOrDefault(RrType.NS, UNKNOWN_SERVER) : servers.getFirst();
-      text.append(isSecondary ? placeholderSoa(call) : soa(first));
+      text.append(isSecondary ? placeholderSoa() : soa(first));
     }
     return text.toString();
   }

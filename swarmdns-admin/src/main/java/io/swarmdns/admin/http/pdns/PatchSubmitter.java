@@ -3,7 +3,6 @@ package io.swarmdns.admin.http.pdns;
 import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.ApiEditSubmitter;
 import io.swarmdns.admin.http.ApiException;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.Committed;
 import io.swarmdns.proto.NotedRRset;
@@ -121,11 +120,10 @@ final class PatchSubmitter {
           .filter(soa -> !apex.has(RrType.SOA) && soa.getRecordsCount() > 0)
           .ifPresent(soa -> {
             boolean suspends =
-                call.settings().featureLevel() >= FeatureLevel.DRAINS
-                    && changes(zone.origin(), RrType.SOA).stream()
-                        .anyMatch(patch ->
-                            patch.getRecords() != Records.PRUNE
-                                && patch.getRrset().getDisabledCount() > 0);
+                changes(zone.origin(), RrType.SOA).stream()
+                    .anyMatch(patch ->
+                        patch.getRecords() != Records.PRUNE
+                            && patch.getRrset().getDisabledCount() > 0);
             var rdata =
                 (suspends ? Placeholders.SUSPENDED : Placeholders.NAME)
                     + " "

@@ -8,7 +8,6 @@ import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.ApiNames;
 import io.swarmdns.admin.http.Json;
 import io.swarmdns.admin.http.Route;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.proto.powerdns.ApiVersion;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -130,14 +129,13 @@ public record PowerDnsRoutes(String version, Supplier<String> metrics, Optional<
   /// backend in `launch` has a `-dnssec` setting, and octoDNS uses dynamic records only with
   /// `enable-lua-records` and `geoip-database-files`.
   private Map<String, Object> settings(ApiCall call) {
-    var upgraded = call.settings().featureLevel() >= FeatureLevel.VIEWS ? "yes" : "no";
     return Json.object(
         "api", "yes",
         "autosecondary", "yes",
         "default-ttl", Integer.toString(CreateZoneAction.TTL_SECONDS),
         "dnsupdate", "yes",
-        "enable-lua-records", upgraded,
-        "expand-alias", upgraded,
+        "enable-lua-records", "yes",
+        "expand-alias", "yes",
         "geoip-database-files", geoDatabase.map(file -> "mmdb:" + file.getFileName()).orElse(""),
         "launch", "swarmdns",
         "primary", "yes",
@@ -145,7 +143,7 @@ public record PowerDnsRoutes(String version, Supplier<String> metrics, Optional<
         "server-id", call.cluster().name(),
         "swarmdns-dnssec", "yes",
         "version-string", "SwarmDNS " + version,
-        "views", upgraded,
+        "views", "yes",
         "webserver", "yes");
   }
 

@@ -242,7 +242,6 @@ final class ViewRoutes {
   private static void change(ApiCall call, UnaryOperator<List<View>> update)
       throws InterruptedException {
     call.requireLevel(AdminPolicy.Level.OWNER, "changing views and networks");
-    DnssecFields.requireUpgraded(call, "using views");
     CHANGES.lockInterruptibly();
     try {
       for (int attempt = 1; ; attempt++) {

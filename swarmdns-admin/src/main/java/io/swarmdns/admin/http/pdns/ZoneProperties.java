@@ -45,9 +45,6 @@ record ZoneProperties(ApiCall call, ZoneId id, JsonFields fields) {
     if (fields.flag("overlay", zone.getOverlay()) != zone.getOverlay()) {
       throw ApiException.invalid("'overlay' is read-only; create an overlay with a changeset");
     }
-    if (fields.flag("private", false)) {
-      DnssecFields.requireUpgraded(call, "making a zone private");
-    }
     var _ = metadata();
     var allowed =
         MetadataEntries.of(call.settings(), id.toString()).keys(MetadataEntries.TRANSFER_KEYS);

@@ -4,7 +4,6 @@ import io.swarmdns.admin.guard.EffectPreview;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.authority.delegation.ChildSides;
 import io.swarmdns.authority.dnssec.operator.DefaultSigningCheck;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.PlannedZone;
 import io.swarmdns.authority.state.PlannedZones;
 import io.swarmdns.authority.submit.ImportAssumptions;
@@ -109,7 +108,7 @@ public record ImportPlanHandler(EditHandler edits) {
             .preview(stored)
             .ifPresent(summary::addWarnings);
       }
-      if (!base.isNew() && featureLevel() >= FeatureLevel.MANAGED_SCOPES) {
+      if (!base.isNew()) {
         summary.setDigest(ImportDigest.of(base, loaded.version()));
       }
       // The leader raises the serial of a new overlay above that of its base zone.
@@ -117,10 +116,6 @@ public record ImportPlanHandler(EditHandler edits) {
       boolean keepsNewerRecords = job.header().getLost() && !base.isNew();
       var shown = hasOtherSerial || keepsNewerRecords ? stored : loaded.version();
       lines(base, shown).send(summary.setToSerial(stored.serial()), responses);
-    }
-
-    private int featureLevel() {
-      return edits.context().clusterSettings().featureLevel();
     }
 
     private PlanSummary.Builder summary(ImportBase base, LoadedZoneText loaded) {
@@ -156,10 +151,8 @@ public record ImportPlanHandler(EditHandler edits) {
         if (header.getInPlan()) {
           // The other files of the plan may change the zone's parents and twins.
           summary.addAllWarnings(new ViewWarnings(edits.context()).ofProposedAlone(stored));
-          if (featureLevel() >= FeatureLevel.WHOLE_PLANS) {
-            ZoneDifferences.encode(plan.find(job.zone()).orElseThrow(), group.number(), header)
-                .ifPresent(summary::setDifference);
-          }
+          ZoneDifferences.encode(plan.find(job.zone()).orElseThrow(), group.number(), header)
+              .ifPresent(summary::setDifference);
         }
         if (!summary.hasDifference()) {
           plan.addInheritance();

@@ -65,8 +65,8 @@ record InheritanceWarnings(Settings settings, ZoneId own, ZoneId inherited) {
                     ProblemKind.OVERLAY_LACKS_QUERY_GRANT,
                     "the query grants of %s do not cover the overlay %s, so clients of its view, for example %s, are answered from the base zone"
                         .formatted(inherited, own, requester),
-                    Remedy.clause(
-                        "allow their queries in the overlay's settings on the web page, or run ",
+                    Remedy.of(
+                        "Allow their queries in the overlay's settings on the web page, or run ",
                         ShellCommand.of("swarmctl grant query", own),
                         " with --from or --key"))
                 .inZone(own));
@@ -82,8 +82,8 @@ record InheritanceWarnings(Settings settings, ZoneId own, ZoneId inherited) {
                     ProblemKind.OVERLAY_REFUSES_UPDATES,
                     "the update grants of %s do not cover the overlay %s, so updates from its view are refused, for example from %s"
                         .formatted(inherited, own, requester),
-                    Remedy.clause(
-                        "for internal records, run ",
+                    Remedy.of(
+                        "For internal records, run ",
                         ShellCommand.of("swarmctl grant update", own),
                         "; for public records such as ACME challenges, exclude the client from the view with ",
                         ShellCommand.of("swarmctl view set", own.view())))
@@ -98,8 +98,8 @@ record InheritanceWarnings(Settings settings, ZoneId own, ZoneId inherited) {
                     ProblemKind.UPDATES_REACH_INHERITED_ZONE,
                     "without %s, updates from its view change %s, for example from %s"
                         .formatted(own, inherited, requester),
-                    Remedy.clause(
-                        "if their records are internal, keep or undelete the view's zone, or revoke the update grant"))
+                    Remedy.of(
+                        "If their records are internal, keep or undelete the view's zone, or revoke the update grant"))
                 .inZone(own));
   }
 
@@ -114,8 +114,8 @@ record InheritanceWarnings(Settings settings, ZoneId own, ZoneId inherited) {
                     "forced-transfer",
                     "secondary servers keep their copies of %s, because the cluster cannot raise the serial of %s"
                         .formatted(own, inherited),
-                    Remedy.clause(
-                        "force a transfer in that view on ",
+                    Remedy.of(
+                        "Force a transfer in that view on ",
                         String.join(", ", servers),
                         ", for example with rndc retransfer"))
                 .inZone(own));

@@ -92,7 +92,7 @@ record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
                     "record",
                     "the records of %s in %s are not served, because the public zone %s answers instead"
                         .formatted(name, zone.id(), child.get()),
-                    Remedy.clause("delete that zone, or give it an overlay with these records"))
+                    Remedy.of("Delete that zone, or give it an overlay with these records"))
                 .inZone(zone.id()));
       }
     }
@@ -105,8 +105,8 @@ record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
             "alias-family",
             "%s has its own %s records, so its ALIAS record supplies only the other address family"
                 .formatted(mark.owner(), type),
-            Remedy.clause(
-                "to replace one with the other, use swarmctl record set --replace ZONE NAME TYPE DATA"))
+            Remedy.of(
+                "To replace one with the other, use swarmctl record set --replace ZONE NAME TYPE DATA"))
         .inZone(zone.id());
   }
 
@@ -149,7 +149,7 @@ record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
                 ProblemKind.PUBLIC_IN_PRIVATE_ZONE,
                 "%s is inside the private zone %s, but has public records in %s"
                     .formatted(first + andMore(found), child, zone.id()),
-                Remedy.clause("move internal records into the private zone")));
+                Remedy.of("Move internal records into the private zone")));
   }
 
   /// Finds the names that were probably meant for a view's zone below this zone. A name that both
@@ -169,7 +169,7 @@ record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
                 ProblemKind.PUBLIC_IN_VIEW_ZONE,
                 "%s is public in %s, but missing in the view's zone %s"
                     .formatted(first + andMore(found), zone.id(), child.id()),
-                Remedy.clause("move an internal record there, or add a public one to both zones")));
+                Remedy.of("Move an internal record there, or add a public one to both zones")));
   }
 
   /// A client with both protocols would reach the internal address or the public one.
@@ -201,8 +201,8 @@ record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
                               RecordTypes.name(own),
                               first + andMore(found),
                               RecordTypes.name(inherited)),
-                      Remedy.clause(
-                          "set them too, or hide them with: ",
+                      Remedy.of(
+                          "Set them too, or hide them with: ",
                           ShellCommand.of(
                               "swarmctl record delete",
                               zone.id(),
@@ -221,7 +221,7 @@ record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
                 ProblemKind.PTR_RANGE,
                 "the name of %s does not state its address range, so automatic PTR records are missing"
                     .formatted(zone.id()),
-                Remedy.clause("repeat swarmctl zone ptr ZONE --network NETWORK")));
+                Remedy.of("Repeat swarmctl zone ptr ZONE --network NETWORK")));
   }
 
   private static String andMore(List<DomainName> names) {

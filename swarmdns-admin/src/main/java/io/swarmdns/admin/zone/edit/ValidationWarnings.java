@@ -80,8 +80,8 @@ public record ValidationWarnings(AdminContext context) {
                     ProblemKind.DNSSEC,
                     "validating resolvers reject %s, because the parent zone's DS records match none of its keys"
                         .formatted(zone),
-                    Remedy.clause(
-                        "sign it with ",
+                    Remedy.of(
+                        "Sign it with ",
                         ShellCommand.of("swarmctl zone sign", zone),
                         " and add its DS record, ",
                         EXEMPTION))
@@ -103,7 +103,7 @@ public record ValidationWarnings(AdminContext context) {
                     ProblemKind.UNSIGNED_TWIN,
                     "validating resolvers reject %s, because they expect the signatures of the public zone %s"
                         .formatted(zone, twin),
-                    Remedy.clause("replace it with an overlay (", createOverlay, "), ", EXEMPTION))
+                    Remedy.of("Replace it with an overlay (", createOverlay, "), ", EXEMPTION))
                 .inZone(zone))
         .filter(_ -> isSigned && !sharesKey && !context.served().isPrivate(twin));
   }

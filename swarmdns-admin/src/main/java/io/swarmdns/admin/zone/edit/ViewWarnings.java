@@ -202,8 +202,8 @@ public record ViewWarnings(AdminContext context) {
                         ProblemKind.SECONDARY_IN_VIEW,
                         "the secondary server %s was added for %s, but selects %s, which it would publish if a grant allows the transfer"
                             .formatted(server, twin, own),
-                        Remedy.clause(
-                            "exclude its key or address from the view, or add the server with --view"))
+                        Remedy.of(
+                            "Exclude its key or address from the view, or add the server with --view"))
                     .inZone(own));
   }
 

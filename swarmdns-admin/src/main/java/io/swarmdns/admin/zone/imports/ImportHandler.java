@@ -15,7 +15,6 @@ import io.swarmdns.admin.zone.edit.EditReplies;
 import io.swarmdns.admin.zone.edit.PlanBuilder;
 import io.swarmdns.admin.zone.imports.ImportRequestStream.Limiter;
 import io.swarmdns.authority.edit.EditOutcome;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.submit.ImportTracker;
 import io.swarmdns.authority.submit.Refusals;
 import io.swarmdns.authority.submit.SettingsWriter;
@@ -199,11 +198,7 @@ public final class ImportHandler {
       ImportHeader header,
       ImportFile text,
       ImportTracker tracker) {
-    if (header.getOverwriteDynamic()) {
-      context.requireLevel(FeatureLevel.MANAGED_SCOPES);
-    }
     if (GeneratedZoneText.isRequested(header)) {
-      context.requireLevel(FeatureLevel.REWRITTEN_EXPORTS);
       if (text.bytes() > 0
           || header.getZoneStream()
           || header.getLost()
@@ -216,7 +211,6 @@ public final class ImportHandler {
       return new GeneratedZoneText(context, service, spool, actor.scope(), header, tracker);
     }
     if (header.getZoneStream()) {
-      context.requireLevel(FeatureLevel.ONE_HISTORY);
       actor.require(header.getLost() ? Level.OWNER : Level.EDITOR);
       if (header.getOverlay()) {
         throw Arguments.invalid("the field 'overlay' does not apply to a zone stream");

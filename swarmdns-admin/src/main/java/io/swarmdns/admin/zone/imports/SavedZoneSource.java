@@ -3,7 +3,6 @@ package io.swarmdns.admin.zone.imports;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.authority.edit.ZoneTakeover;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.submit.ZoneSource;
 import io.swarmdns.authority.timed.TimedChange;
@@ -137,9 +136,6 @@ record SavedZoneSource(ImportFile file, Actor actor, GroupState state, Instant n
     zone.notes()
         .forEach((owner, type, note) -> {
           if (NoteKind.TIMED.has(type)) {
-            require(
-                state.featureLevel() >= FeatureLevel.TIMED_CHANGES,
-                "it has timed changes, which are not supported by every node; upgrade all nodes first");
             TimedNotes.validate(owner, type, note);
             var restored = new RRsetChange(owner, type, note, note);
             changes.add(TimedNotes.returning(restored, current, part -> returned(zone.id(), part)));

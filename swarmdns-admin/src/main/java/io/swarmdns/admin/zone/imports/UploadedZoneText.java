@@ -3,7 +3,6 @@ package io.swarmdns.admin.zone.imports;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.authority.edit.ZoneScope;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.submit.ZoneSource;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.zone.check.LoadedZone;
@@ -23,9 +22,6 @@ public record UploadedZoneText(
     implements ZoneSource {
   @Override
   public LoadedZone load(ZoneId zone, LongConsumer progress, IntUnaryOperator serial) {
-    if (header.getOverlay()) {
-      context.requireLevel(FeatureLevel.ONE_LIFE_CYCLE);
-    }
     var loader = new ZoneTextLoader(context.store().hasher(), context.clock());
     var loaded = loader.load(text, zone, progress, serial);
     // A new overlay would reveal the records of its base.

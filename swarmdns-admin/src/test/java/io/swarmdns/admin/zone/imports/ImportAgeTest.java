@@ -35,7 +35,7 @@ class ImportAgeTest {
   private void applyRequest(ByteString request, long timeMillis) {
     var entry =
         LogEntry.newBuilder()
-            .setFormat(FeatureLevel.FIRST)
+            .setFormat(FeatureLevel.CURRENT)
             .setTimeMillis(timeMillis)
             .setSettings(SettingsChange.newBuilder().setRequestId(request));
     state.apply(1, ++entries, entry.build().toByteArray());

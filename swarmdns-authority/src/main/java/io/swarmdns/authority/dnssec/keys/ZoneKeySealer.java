@@ -2,7 +2,6 @@ package io.swarmdns.authority.dnssec.keys;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.dnssec.hsm.Hsm;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.KeySeal;
 import io.swarmdns.proto.Setting;
@@ -14,7 +13,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
@@ -78,31 +76,16 @@ public final class ZoneKeySealer {
                 .build());
   }
 
-  /// Creates the setting for a new sealing secret, assuming that all nodes have the current feature
-  /// level. Empty if this node is not a primary node.
-  public Optional<Setting> newSeal() {
-    return newSeal(FeatureLevel.CURRENT);
-  }
-
   /// Creates the setting for a new sealing secret. Returns empty if this node is not a primary
   /// node.
-  ///
-  /// @param featureLevel the cluster's feature level. Below `EXTERNAL_KEYS`, some nodes have only
-  ///   the secret that belongs to the first issuing key, so that secret encrypts the setting.
-  public Optional<Setting> newSeal(int featureLevel) {
-    boolean isForAll = featureLevel < FeatureLevel.EXTERNAL_KEYS;
-    return sealSecret(newSecret(), own -> isForAll ? split(own).getLast() : own);
+  public Optional<Setting> newSeal() {
+    return sealSecret(newSecret());
   }
 
   private byte[] newSecret() {
     byte[] secret = new byte[SECRET_BYTES];
     random.nextBytes(secret);
     return secret;
-  }
-
-  /// Creates the setting that stores a sealing secret taken from another cluster.
-  public Optional<Setting> sealSecret(byte[] secret) {
-    return sealSecret(secret, own -> own);
   }
 
   /// Whether the sealing secret is still encrypted under an issuing key that has been replaced.
@@ -140,10 +123,10 @@ public final class ZoneKeySealer {
         .toList();
   }
 
-  private Optional<Setting> sealSecret(byte[] secret, UnaryOperator<byte[]> choice) {
+  /// Creates the setting that stores a sealing secret, which may come from another cluster.
+  public Optional<Setting> sealSecret(byte[] secret) {
     return primarySecret
         .get()
-        .map(choice)
         .map(own ->
             Setting.newBuilder()
                 .setKey(Settings.key(Kind.KEY_SEAL, Settings.SINGLETON))

@@ -5,7 +5,6 @@ import io.swarmdns.authority.dnssec.DsChange;
 import io.swarmdns.authority.dnssec.LaggingServers;
 import io.swarmdns.authority.dnssec.ParentZones;
 import io.swarmdns.authority.settings.DelegationSettings;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.ParentSide;
 import io.swarmdns.proto.SignedZone;
@@ -68,8 +67,7 @@ public record DsInstructions(Settings cluster, ParentZones parents, Predicate<Zo
   }
 
   private boolean canDelegate(ZoneId zone, SignedZone signed, ZoneId parent) {
-    return cluster.featureLevel() >= FeatureLevel.DELEGATIONS
-        && !signed.getManual()
+    return !signed.getManual()
         && isVisible.test(parent)
         && cluster.zoneFileNode(parent.toString()).isEmpty()
         && new DelegationSettings(cluster).of(zone).isEmpty()

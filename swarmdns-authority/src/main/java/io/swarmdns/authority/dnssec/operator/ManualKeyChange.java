@@ -114,9 +114,9 @@ public final class ManualKeyChange {
     var known =
         now.zoneKeys(zoneId)
             .orElse(SignedZone.newBuilder().setStripping(true).setDormant(true).build());
-    var before = withDs(now, known, ds);
+    var before = withDs(known, ds);
     if (before.getEnding()) {
-      before = withDs(now, withoutKeys(now, before), ds);
+      before = withDs(withoutKeys(now, before), ds);
     }
     var after = apply(before, now, result);
     var problem = after.getEnding() ? Optional.<String>empty() : problem(now, before, after);
@@ -129,9 +129,9 @@ public final class ManualKeyChange {
     return result.addSet(Setting.newBuilder().setKey(settingKey).setSignedZone(after));
   }
 
-  private SignedZone withDs(Settings now, SignedZone state, Optional<RRsetClient.Result> ds) {
+  private SignedZone withDs(SignedZone state, Optional<RRsetClient.Result> ds) {
     return ds.filter(found -> ParentDsMonitor.isNews(state, found))
-        .map(found -> ParentDsMonitor.withDs(zoneId, state, found, now, keys.clock().millis()))
+        .map(found -> ParentDsMonitor.withDs(zoneId, state, found, keys.clock().millis()))
         .orElse(state);
   }
 

@@ -88,8 +88,8 @@ final class OfflineKskSteps {
                     ProblemKind.DNSSEC,
                     "the signatures from the offline KSK of %s cover only the time until %s, and DNSSEC validation will fail a few days later"
                         .formatted(id, until(zone).truncatedTo(ChronoUnit.SECONDS)),
-                    Remedy.clause(
-                        "create a new request for the KSK to sign with: ", requestCommand(id)))
+                    Remedy.of(
+                        "Create a new request for the KSK to sign with: ", requestCommand(id)))
                 .inZone(id));
   }
 

@@ -8,7 +8,6 @@ import io.swarmdns.authority.dnssec.ManualKeys;
 import io.swarmdns.authority.dnssec.keys.ZoneKeys;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
-import io.swarmdns.authority.problem.Remedy;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignedZone;
@@ -79,7 +78,7 @@ public record SigningReport(Settings cluster) {
   }
 
   private static Problem problem(ZoneId zone, String message) {
-    return new Problem(ProblemKind.DNSSEC, message, Remedy.NONE).inZone(zone);
+    return new Problem(ProblemKind.DNSSEC, message).inZone(zone);
   }
 
   private ZoneSigning.Builder withoutSteps(

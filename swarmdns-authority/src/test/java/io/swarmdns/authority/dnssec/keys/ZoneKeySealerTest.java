@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.peer.identity.ClusterCa;
 import io.swarmdns.peer.identity.IssuerKey;
 import io.swarmdns.zone.name.ZoneId;
@@ -48,7 +47,7 @@ class ZoneKeySealerTest {
 
   @Test
   void theOldIssuingKeyCannotOpenNewKeys() {
-    var seal = before.newSeal(FeatureLevel.SIGNING).orElseThrow();
+    var seal = before.newSeal().orElseThrow();
     var old = before.seal(before.secret(Optional.of(seal)).orElseThrow(), CONTEXT, KEY);
     assertFalse(before.isOutdated(seal));
     assertTrue(after.isOutdated(seal));
@@ -69,7 +68,7 @@ class ZoneKeySealerTest {
   void aKeyIsBoundToTheWireFormatOfItsOriginAndToItsView() {
     var algorithm = SigningAlgorithm.of(13).orElseThrow();
     var pair = algorithm.generate(algorithm.defaultBits(), new SecureRandom());
-    byte[] secret = after.secret(after.newSeal(FeatureLevel.SIGNING)).orElseThrow();
+    byte[] secret = after.secret(after.newSeal()).orElseThrow();
     var zone = ZoneId.ofOrigin("example.");
     byte[] publicKey = algorithm.publicKeyData(pair.getPublic());
     var key = ZoneKeys.seal(zone, algorithm, publicKey, pair.getPrivate(), after, secret, 0);
@@ -81,14 +80,5 @@ class ZoneKeySealerTest {
             .orElseThrow());
     var inOtherView = new ZoneId(zone.origin(), "office");
     assertThrows(IllegalStateException.class, () -> ZoneKeys.open(inOtherView, key, secret));
-  }
-
-  @Test
-  void olderNodesCanOpenASealCreatedAtTheirLevel() {
-    var forAll = after.newSeal(FeatureLevel.SIGNING);
-    assertTrue(before.secret(forAll).isPresent());
-    var now = after.newSeal(FeatureLevel.EXTERNAL_KEYS);
-    assertTrue(before.secret(now).isEmpty());
-    assertTrue(after.secret(now).isPresent());
   }
 }

@@ -2,7 +2,6 @@ package io.swarmdns.cluster.backup.keys;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.dnssec.keys.ZoneKeySealer;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.backup.keys.BackupIdentity;
@@ -35,7 +34,7 @@ public final class DnssecKeyEscrow {
   private static final Logger LOG = LoggerFactory.getLogger(DnssecKeyEscrow.class);
 
   private static final Set<Kind> RELEVANT_SETTINGS =
-      Set.of(Kind.KEY_SEAL, Kind.BACKUP_RECIPIENT, Kind.ISSUER, Kind.FEATURE_LEVEL);
+      Set.of(Kind.KEY_SEAL, Kind.BACKUP_RECIPIENT, Kind.ISSUER);
 
   /// The retry interval while waiting for nodes to obtain the new issuing key, which takes up to a
   /// minute.
@@ -141,7 +140,7 @@ public final class DnssecKeyEscrow {
   /// which the former issuing key cannot decrypt.
   private Optional<Setting> currentSeal(Settings now, Setting seal) {
     var vault = context.zoneKeys().sealer();
-    if (now.issuer().isEmpty() || now.featureLevel() < FeatureLevel.EXTERNAL_KEYS) {
+    if (now.issuer().isEmpty()) {
       return Optional.of(seal);
     }
     if (context.authority().get().isEmpty() || !allHaveIssuer(now, now.issuer().get().getName())) {

@@ -4,7 +4,6 @@ import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.cluster.node.IssuingKeyService;
@@ -60,7 +59,7 @@ public final class IssuerKeyReconciler {
           !context.zoneKeys().isSealReadable() || !hasRightSigner(now)
               ? collectKeys(now)
               : List.<IssuerKey>of();
-      if (now.featureLevel() >= FeatureLevel.FORMER_ISSUERS && !hasRightSigner(now)) {
+      if (!hasRightSigner(now)) {
         correctSigner(now, peers);
       }
       if (context.log().status().isLeader()) {

@@ -1,6 +1,5 @@
 package io.swarmdns.cluster.backup.vault;
 
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.RetentionTime;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.backup.vault.BackupAges;
@@ -14,16 +13,12 @@ import java.util.Optional;
 final class BackupExpiry {
   private BackupExpiry() {}
 
-  /// Returns an empty result while the settings are not loaded, or lack the retention time that
-  /// their feature level requires.
+  /// Returns an empty result while the settings are not loaded, or lack the retention time.
   static Optional<RetentionPolicy> policy(Keeping keeping, TrustedTime now, Settings cluster) {
     if (cluster.nodes().isEmpty()) {
       return Optional.empty();
     }
     long calendarSeconds = now.millis() / 1000;
-    if (cluster.featureLevel() < FeatureLevel.RETENTION_TIME) {
-      return Optional.of(new RetentionPolicy(keeping, BackupAges.byCalendar(calendarSeconds)));
-    }
     return RetentionTime.of(cluster)
         .map(time -> new BackupAges(time.at(now) / 1000, calendarSeconds, time::createdMillis))
         .map(ages -> new RetentionPolicy(keeping, ages));

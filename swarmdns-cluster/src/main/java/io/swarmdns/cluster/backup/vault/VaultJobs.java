@@ -2,7 +2,7 @@ package io.swarmdns.cluster.backup.vault;
 
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.settings.BackupProgress;
-import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.Feature;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.backup.care.Pace;
@@ -111,8 +111,7 @@ public final class VaultJobs {
 
   /// The leader also removes the states of former nodes, and of the vaults that no node has.
   private Optional<SettingsChange.Builder> stateChange(Settings settings) {
-    if (settings.featureLevel() < FeatureLevel.VAULT_STATES
-        || settings.backups().savedGroups().isEmpty()) {
+    if (settings.backups().savedGroups().isEmpty()) {
       return Optional.empty();
     }
     var recorded = settings.backups().vaultStates();
@@ -146,7 +145,7 @@ public final class VaultJobs {
     if (node == null || node.getRole() == Role.WITNESS) {
       return Optional.empty();
     }
-    if (settings.featureLevel() < FeatureLevel.VAULT_CONFIGURATIONS) {
+    if (!settings.supports(Feature.VAULT_CONFIGURATIONS)) {
       return local.state();
     }
     var configuration =

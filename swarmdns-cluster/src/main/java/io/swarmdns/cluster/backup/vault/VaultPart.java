@@ -1,10 +1,8 @@
 package io.swarmdns.cluster.backup.vault;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.backup.archive.StoredContents;
-import io.swarmdns.backup.archive.SwarmPart;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.OwnVault;
 import io.swarmdns.backup.vault.VaultPlace;
@@ -26,13 +24,8 @@ final class VaultPart {
   private @Nullable OwnVault top;
   private @Nullable OwnVault part;
 
-  private volatile @Nullable Choice choice;
-
-  /// A choice that holds until the settings record the place.
-  ///
-  /// @param isByReleasedRule whether the cluster had nodes of earlier releases, which must choose
-  ///   the same place
-  private record Choice(boolean isByReleasedRule, boolean isTopLevel) {}
+  /// The choice that holds until the settings record the place.
+  private volatile @Nullable Boolean choosesTopLevel;
 
   /// @param name the vault's name in the settings
   VaultPart(String name, VaultPlace place, ByteString cluster, Supplier<Settings> settings) {
@@ -65,20 +58,16 @@ final class VaultPart {
   }
 
   boolean isTopLevel() throws IOException {
-    var current = settings.get();
-    var recorded = current.backups().vaultStates().get(name);
+    var recorded = settings.get().backups().vaultStates().get(name);
     if (recorded != null) {
       return recorded.getTopLevel();
     }
-    boolean usesReleasedRule = current.featureLevel() < FeatureLevel.VAULT_STATES;
-    var known = choice;
-    if (known == null || known.isByReleasedRule != usesReleasedRule) {
-      boolean isTopLevel =
-          usesReleasedRule ? SwarmPart.of(top(), cluster).equals(top()) : hasBackupsAtTopLevel();
-      known = new Choice(usesReleasedRule, isTopLevel);
-      choice = known;
+    var known = choosesTopLevel;
+    if (known == null) {
+      known = hasBackupsAtTopLevel();
+      choosesTopLevel = known;
     }
-    return known.isTopLevel;
+    return known;
   }
 
   /// @throws IOException if the top level has restore points, but none can be read

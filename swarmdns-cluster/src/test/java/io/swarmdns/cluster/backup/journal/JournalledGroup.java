@@ -2,7 +2,6 @@ package io.swarmdns.cluster.backup.journal;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.restore.SnapshotStreams;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
@@ -78,7 +77,7 @@ public final class JournalledGroup implements AutoCloseable {
   public long nowMillis = 1_000_000;
 
   /// The feature level of the next entry.
-  public int format = FeatureLevel.FIRST;
+  public int format = 1;
 
   /// The term of the next entry.
   public long term = 1;

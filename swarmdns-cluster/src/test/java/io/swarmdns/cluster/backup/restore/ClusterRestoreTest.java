@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
@@ -558,7 +557,7 @@ class ClusterRestoreTest {
 
   private static void createAndDelete(JournalledGroup group, String zone, int serial, long millis)
       throws IOException {
-    group.format = FeatureLevel.DELETED_ZONES_KEPT;
+    group.format = 2;
     group.nowMillis = millis;
     group.create(zone, serial);
     group.remove(zone);

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.settings.BackupProgress;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.backup.vault.Keeping;
@@ -121,10 +120,7 @@ final class ModelWorld implements AutoCloseable {
 
   /// Starts the first cluster with an earlier release, which takes the top level, and upgrades it.
   void startFirstAtTopLevel(int groups) throws IOException {
-    var writer = createWithZones(KEEPING, groups);
-    writer.cluster.settings.setFeatureLevel(FeatureLevel.VAULT_STATES - 1);
-    writer.backUpAll();
-    writer.cluster.settings.setFeatureLevel(FeatureLevel.CURRENT);
+    startAtTopLevel(createWithZones(KEEPING, groups));
   }
 
   void startStranger() throws IOException {
@@ -133,7 +129,10 @@ final class ModelWorld implements AutoCloseable {
 
   /// Starts a cluster that had chosen the top level with an earlier release.
   void startStrangerAtTopLevel() throws IOException {
-    var writer = createWithZones(SHORT_KEEPING, 1);
+    startAtTopLevel(createWithZones(SHORT_KEEPING, 1));
+  }
+
+  private void startAtTopLevel(ModelWriter writer) throws IOException {
     for (var store : external) {
       writer.cluster.settings.record(
           VaultState.newBuilder().setHolder(store.name()).setTopLevel(true).build());

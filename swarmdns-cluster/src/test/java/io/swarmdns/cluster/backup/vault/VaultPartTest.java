@@ -1,12 +1,9 @@
 package io.swarmdns.cluster.backup.vault;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.backup.vault.DirectoryVault;
@@ -14,7 +11,6 @@ import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.VaultPlace;
 import io.swarmdns.cluster.backup.TestBackups;
 import io.swarmdns.proto.Setting;
-import io.swarmdns.proto.SettingKey.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,28 +38,16 @@ class VaultPartTest {
         () -> Settings.of(settings));
   }
 
-  private void setLevel(int level) {
-    settings.clear();
-    settings.add(
-        Setting.newBuilder()
-            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))
-            .setFeatureLevel(level)
-            .build());
-  }
-
   @ParameterizedTest
   @CsvSource({
-    // feature level, the owners of the restore points at the top level, uses the top level
-    "13, '', false",
-    "13, other, false",
-    "13, own, true",
-    "13, other own other, true",
-    "12, '', true",
-    "12, other, false"
+    // the owners of the restore points at the top level, uses the top level
+    "'', false",
+    "other, false",
+    "own, true",
+    "other own other, true"
   })
-  void onlyAClusterOfAnEarlierReleaseUsesTheTopLevel(int level, String owners, boolean isTopLevel)
+  void onlyAClusterOfAnEarlierReleaseUsesTheTopLevel(String owners, boolean isTopLevel)
       throws IOException {
-    setLevel(level);
     int sequence = 1;
     for (String owner : owners.isEmpty() ? new String[0] : owners.split(" ")) {
       TestBackups.save(
@@ -77,18 +61,7 @@ class VaultPartTest {
   }
 
   @Test
-  void aChoiceBeforeTheSettingsAreLoadedDoesNotLast() throws IOException {
-    var part = part();
-    assertTrue(part.isTopLevel());
-
-    setLevel(FeatureLevel.VAULT_STATES);
-
-    assertFalse(part.isTopLevel());
-  }
-
-  @Test
   void anUnreadableTopLevelDecidesNothing() throws IOException {
-    setLevel(FeatureLevel.VAULT_STATES);
     Files.createDirectories(directory.resolve(ObjectName.ofPoint(0, 1).text()));
 
     assertThrows(IOException.class, part()::isTopLevel);
