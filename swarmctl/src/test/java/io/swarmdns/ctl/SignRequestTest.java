@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.offline.KeyRequest;
 import io.swarmdns.zone.offline.KeyRequest.ListedKey;
 import io.swarmdns.zone.offline.KeyRequest.Period;
@@ -56,7 +57,8 @@ class SignRequestTest {
             3_600,
             List.of(key),
             List.of(period));
-    Files.writeString(directory.resolve("request"), RequestText.write(request));
+    Files.writeString(
+        directory.resolve("request"), RequestText.write(request, ZoneId.DEFAULT_VIEW));
   }
 
   private String sign(String... more) {

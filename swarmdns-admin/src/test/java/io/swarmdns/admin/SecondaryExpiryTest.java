@@ -200,11 +200,11 @@ class SecondaryExpiryTest {
     advance(EXPIRE_SECONDS + 1);
     node.store.silentFor(EXPIRE_SECONDS + 1);
     Poll.until(() -> !hasExpired());
-    assertTrue(node.store.expired().isEmpty());
+    assertTrue(node.store.expiredZones().isEmpty());
 
     serial = 101;
     advance(EXPIRE_SECONDS + 1);
     Poll.until(this::hasExpired);
-    assertFalse(node.store.expired().isEmpty());
+    assertFalse(node.store.expiredZones().isEmpty());
   }
 }

@@ -4,10 +4,7 @@ import io.swarmdns.proto.ZoneDefaults;
 import io.swarmdns.proto.ZoneSkeleton;
 import io.swarmdns.zone.input.InvalidInputException;
 import io.swarmdns.zone.input.NameInput;
-import io.swarmdns.zone.name.DomainName;
 import java.util.ArrayList;
-import java.util.Set;
-import java.util.TreeMap;
 
 /// Generates the zone file of a new zone. The node does this for every client.
 public final class SkeletonText {
@@ -57,27 +54,5 @@ public final class SkeletonText {
       throw new InvalidInputException("'" + value + "' is not a valid name or address");
     }
     return value;
-  }
-
-  /// Returns the absolute names of the name servers that are inside the zone and have no address.
-  public static Set<String> withoutAddresses(
-      String origin, ZoneSkeleton skeleton, ZoneDefaults defaults) {
-    var names = NameInput.forPrograms(origin);
-    var counts = new TreeMap<String, Integer>(String.CASE_INSENSITIVE_ORDER);
-    for (var server : skeleton.getNameServersList()) {
-      counts.merge(
-          NameInput.absolute(names.target(server.getName()), origin),
-          server.getAddressesCount(),
-          Integer::sum);
-    }
-    if (counts.isEmpty()) {
-      defaults.getNameServersList().forEach(name -> counts.put(name, 0));
-    }
-    counts
-        .entrySet()
-        .removeIf(server ->
-            server.getValue() > 0
-                || !DomainName.parse(server.getKey()).isAtOrBelow(DomainName.parse(origin)));
-    return counts.keySet();
   }
 }

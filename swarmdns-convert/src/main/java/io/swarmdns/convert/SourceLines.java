@@ -35,11 +35,6 @@ public final class SourceLines implements ClientInterceptor {
     files.put(0, mainFile);
   }
 
-  /// Returns a mapping that removes all line numbers, for a text that the user never sees.
-  public static SourceLines none() {
-    return new SourceLines("");
-  }
-
   /// Records the source of the next converted line.
   void add(String file, int line) {
     if (count == lines.length) {

@@ -18,8 +18,6 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.swarmdns.authority.settings.FeatureLevel;
-import io.swarmdns.backup.vault.Retention;
-import io.swarmdns.backup.vault.RetentionPolicy;
 import io.swarmdns.cluster.clock.ClockMonitor;
 import io.swarmdns.system.DurableFiles;
 import io.swarmdns.system.NodeClock;
@@ -228,26 +226,6 @@ class ArchitectureTest {
     return DescribedPredicate.describe(
         "the target is " + owner.getSimpleName() + "." + name,
         access -> access.getTargetOwner().isEquivalentTo(owner) && access.getName().equals(name));
-  }
-
-  /// The released API of quantumbackup takes the time as a plain number.
-  @Test
-  void backupsExpireOnlyByATrustedTime() {
-    noClasses()
-        .that()
-        .resideOutsideOfPackage("io.swarmdns.backup..")
-        .and()
-        .doNotHaveSimpleName("BackupExpiry")
-        .should()
-        .accessTargetWhere(
-            DescribedPredicate.<JavaAccess<?>>describe(
-                "the target is Retention.look or a new RetentionPolicy",
-                access ->
-                    (access.getTargetOwner().isEquivalentTo(Retention.class)
-                            && access.getName().equals("look"))
-                        || (access.getTargetOwner().isEquivalentTo(RetentionPolicy.class)
-                            && access.getName().equals("<init>"))))
-        .check(WITH_COMMAND_LINE);
   }
 
   /// A class that decodes a user's file by itself would misread other encodings.

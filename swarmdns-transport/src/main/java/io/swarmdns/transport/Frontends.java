@@ -111,18 +111,12 @@ public final class Frontends implements AutoCloseable {
   ///
   /// @param responders creates the query engine of each event loop, on that loop's thread; [#close]
   ///   closes the engines
+  /// @param taps creates the tap of each event loop
   /// @param relay receives the queries that only other nodes can answer
   /// @param onLoopFailure runs if an event loop terminates unexpectedly, leaving its sockets open
   ///   but unread
   /// @throws IOException if an address cannot be bound (a [BindException] that names the address),
   ///   a TLS file is unusable, or the transport is not supported on this system
-  public static Frontends start(
-      FrontendOptions options, Supplier<Responder> responders, Relay relay, Runnable onLoopFailure)
-      throws IOException {
-    return start(options, responders, () -> MessageTap.NONE, relay, onLoopFailure);
-  }
-
-  /// Like [#start(FrontendOptions, Supplier, Relay, Runnable)], with a tap for each event loop.
   public static Frontends start(
       FrontendOptions options,
       Supplier<Responder> responders,

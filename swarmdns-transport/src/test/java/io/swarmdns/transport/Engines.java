@@ -4,8 +4,8 @@ import io.swarmdns.zone.answer.QueryCounters;
 import io.swarmdns.zone.answer.QueryTap;
 import io.swarmdns.zone.answer.Responder;
 import io.swarmdns.zone.answer.ResponderSettings;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneValidator;
@@ -31,7 +31,7 @@ public final class Engines {
   /// Returns an engine that relays the queries for `example.`, for tests of deferred answers.
   public static Responder withRemoteZones() {
     ServedZones zones = new ServedZones(new ZoneStore(new NameHash(130), ZoneValidator.NONE));
-    zones.placed(Map.of(DomainName.parse("example"), GROUP));
+    zones.placeZones(Map.of(ZoneId.ofOrigin("example"), GROUP));
     return new Responder(zones, ResponderSettings.DEFAULT, new QueryCounters(), QueryTap.NONE);
   }
 

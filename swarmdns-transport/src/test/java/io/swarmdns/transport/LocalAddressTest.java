@@ -3,7 +3,6 @@ package io.swarmdns.transport;
 import static io.swarmdns.transport.UdpContract.address;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.swarmdns.transport.core.FrontendOptions;
 import io.swarmdns.transport.core.IoTransport;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -28,10 +27,10 @@ final class LocalAddressTest {
   })
   void udpAndTcpReportTheDestination(IoTransport io, String bound, String destination)
       throws Exception {
-    var options = FrontendOptions.on(address(bound, 0)).withTransport(io).withEventLoops(1);
+    var options = TestFrontends.on(address(bound, 0)).withTransport(io).withEventLoops(1);
     var local = InetAddress.ofLiteral(destination);
     try (var frontends =
-            Frontends.start(options, Engines::withRemoteZones, relay, Engines::recordLoopFailure);
+            options.start(Engines::withRemoteZones, relay, Engines::recordLoopFailure);
         var udp = new DatagramSocket(address("127.0.0.2", 0));
         var tcp = new Socket()) {
       byte[] query = Queries.query(1);

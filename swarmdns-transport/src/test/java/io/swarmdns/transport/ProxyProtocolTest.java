@@ -22,7 +22,6 @@ import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.transport.core.ClientAddress;
 import io.swarmdns.transport.core.ClientPrefix;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
-import io.swarmdns.transport.core.FrontendOptions;
 import io.swarmdns.transport.core.IoTransport;
 import io.swarmdns.transport.core.ProxyHeader;
 import io.swarmdns.transport.core.ProxyOptions;
@@ -59,7 +58,7 @@ final class ProxyProtocolTest {
   private static final InetSocketAddress DIRECT = address("127.0.0.3", 0);
   private static final int TIMEOUT_MILLIS = (int) Poll.TIMEOUT.toMillis();
   private static final StreamOptions PATIENT =
-      StreamOptions.DEFAULTS.withIdleTimeout(Duration.ofHours(1));
+      TestStreams.withIdleTimeout(TestStreams.DEFAULTS, Duration.ofHours(1));
 
   private static final Map<Counter, byte[]> BAD_HEADERS =
       Map.of(
@@ -85,9 +84,9 @@ final class ProxyProtocolTest {
     }
   }
 
-  private static FrontendOptions options(IoTransport io) {
+  private static TestFrontends options(IoTransport io) {
     var proxy = ClientPrefix.of(InetAddress.ofLiteral(PROXY));
-    return FrontendOptions.on(PROXIED, DIRECT)
+    return TestFrontends.on(PROXIED, DIRECT)
         .withTransport(io)
         .withEventLoops(1)
         .withProxy(
@@ -95,8 +94,8 @@ final class ProxyProtocolTest {
                 List.of(PROXIED), List.of(new Network(proxy.high(), proxy.low(), 128))));
   }
 
-  private Frontends start(FrontendOptions options) throws IOException {
-    return Frontends.start(options, Engines::withRemoteZones, relay, Engines::recordLoopFailure);
+  private Frontends start(TestFrontends options) throws IOException {
+    return options.start(Engines::withRemoteZones, relay, Engines::recordLoopFailure);
   }
 
   private Frontends start(StreamListener listener, StreamOptions streams) throws IOException {
@@ -219,11 +218,8 @@ final class ProxyProtocolTest {
     var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     int queries = 2_000;
     try (var frontends =
-            Frontends.start(
-                options(IoTransport.NATIVE),
-                Engines::withoutZones,
-                Relay.NONE,
-                Engines::recordLoopFailure);
+            options(IoTransport.NATIVE)
+                .start(Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
         var socket = udp(PROXY, frontends.udpAddresses().getFirst())) {
       long loop =
           frontends.loops().getFirst().eventLoop().submit(Thread::currentThread).get().threadId();
@@ -343,7 +339,7 @@ final class ProxyProtocolTest {
   @ParameterizedTest
   @EnumSource
   void theIdleTimeoutEndsAnIncompleteHeader(StreamListener listener) throws Exception {
-    var streams = PATIENT.withIdleTimeout(StreamOptions.IDLE_TIMEOUT_MIN);
+    var streams = TestStreams.withIdleTimeout(PATIENT, StreamOptions.IDLE_TIMEOUT_MIN);
     try (var frontends = start(listener, streams)) {
       // On a busy machine, the timeout can expire before the bytes are sent.
       Poll.until(
@@ -386,7 +382,7 @@ final class ProxyProtocolTest {
   @EnumSource
   void theConnectionLimitAppliesToEachClientAndNotToTheProxy(StreamListener listener)
       throws Exception {
-    try (var frontends = start(listener, PATIENT.withMaxConnectionsPerClient(1));
+    try (var frontends = start(listener, TestStreams.withMaxConnectionsPerClient(PATIENT, 1));
         var _ = fromProxy(frontends, new byte[0]);
         var other = dns(listener, fromProxy(frontends, proxy(STREAM, V6_CLIENT)))) {
       query(other);
@@ -406,7 +402,7 @@ final class ProxyProtocolTest {
   @ParameterizedTest
   @EnumSource
   void aUdpClientStaysUnverifiedOnAConnection(StreamListener listener) throws Exception {
-    try (var frontends = start(listener, PATIENT.withMaxConnectionsPerClient(1));
+    try (var frontends = start(listener, TestStreams.withMaxConnectionsPerClient(PATIENT, 1));
         var udpClient = dns(listener, fromProxy(frontends, proxy(DGRAM, CLIENT)));
         var tcpClient = dns(listener, fromProxy(frontends, proxy(STREAM, CLIENT)))) {
       assertEquals(client(Transport.UDP, CLIENT, CLIENT_PORT), query(udpClient));

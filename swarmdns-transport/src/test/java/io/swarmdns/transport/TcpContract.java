@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
-import io.swarmdns.transport.core.FrontendOptions;
 import io.swarmdns.transport.core.IoTransport;
 import io.swarmdns.transport.core.Relay;
 import io.swarmdns.transport.core.StreamOptions;
@@ -39,29 +38,23 @@ public abstract class TcpContract {
   public abstract IoTransport transport();
 
   private Frontends start(StreamOptions streams) throws IOException {
-    return Frontends.start(
-        FrontendOptions.on(address("127.0.0.1", 0))
-            .withTransport(transport())
-            .withEventLoops(2)
-            .withStreams(streams),
-        Engines::withoutZones,
-        Relay.NONE,
-        Engines::recordLoopFailure);
+    return TestFrontends.on(address("127.0.0.1", 0))
+        .withTransport(transport())
+        .withEventLoops(2)
+        .withStreams(streams)
+        .start(Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
   }
 
   public Frontends start(StreamOptions streams, Relay relay) throws IOException {
-    return Frontends.start(
-        FrontendOptions.on(address("127.0.0.1", 0))
-            .withTransport(transport())
-            .withEventLoops(2)
-            .withStreams(streams),
-        Engines::withRemoteZones,
-        relay,
-        Engines::recordLoopFailure);
+    return TestFrontends.on(address("127.0.0.1", 0))
+        .withTransport(transport())
+        .withEventLoops(2)
+        .withStreams(streams)
+        .start(Engines::withRemoteZones, relay, Engines::recordLoopFailure);
   }
 
   private Frontends start() throws IOException {
-    return start(StreamOptions.DEFAULTS);
+    return start(TestStreams.DEFAULTS);
   }
 
   private static StreamClient connect(Frontends frontends) throws IOException {
@@ -88,11 +81,10 @@ public abstract class TcpContract {
 
   @Test
   void ipv6IsServed() throws IOException {
-    FrontendOptions options =
-        FrontendOptions.on(address("::1", 0)).withTransport(transport()).withEventLoops(2);
+    TestFrontends options =
+        TestFrontends.on(address("::1", 0)).withTransport(transport()).withEventLoops(2);
     try (Frontends frontends =
-            Frontends.start(
-                options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
+            options.start(Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
         StreamClient client = connect(frontends)) {
       assertAnswered(client, 1);
     }
@@ -170,7 +162,7 @@ public abstract class TcpContract {
 
   @Test
   void anIdleConnectionIsClosed() throws IOException {
-    try (Frontends frontends = start(StreamOptions.DEFAULTS.withIdleTimeout(SHORT));
+    try (Frontends frontends = start(TestStreams.withIdleTimeout(TestStreams.DEFAULTS, SHORT));
         StreamClient client = connect(frontends)) {
       assertAnswered(client, 1);
       assertTrue(client.isClosedWithin(LONG_MILLIS));
@@ -180,7 +172,7 @@ public abstract class TcpContract {
 
   @Test
   void aConnectionInUseStaysOpenBeyondTheTimeout() throws Exception {
-    try (Frontends frontends = start(StreamOptions.DEFAULTS.withIdleTimeout(SHORT));
+    try (Frontends frontends = start(TestStreams.withIdleTimeout(TestStreams.DEFAULTS, SHORT));
         StreamClient client = connect(frontends)) {
       for (int id = 0; id < 10; id++) {
         assertAnswered(client, id);
@@ -191,7 +183,7 @@ public abstract class TcpContract {
 
   @Test
   void aPartialMessageTimesOut() throws IOException {
-    try (Frontends frontends = start(StreamOptions.DEFAULTS.withIdleTimeout(SHORT));
+    try (Frontends frontends = start(TestStreams.withIdleTimeout(TestStreams.DEFAULTS, SHORT));
         StreamClient client = connect(frontends)) {
       client.send((byte) 0, (byte) 40, (byte) 1);
       assertTrue(client.isClosedWithin(LONG_MILLIS));
@@ -201,7 +193,7 @@ public abstract class TcpContract {
 
   @Test
   void tricklingBytesDoNotKeepAConnectionOpen() throws Exception {
-    try (Frontends frontends = start(StreamOptions.DEFAULTS.withIdleTimeout(SHORT));
+    try (Frontends frontends = start(TestStreams.withIdleTimeout(TestStreams.DEFAULTS, SHORT));
         StreamClient client = connect(frontends)) {
       client.send((byte) 0x40, (byte) 0);
       boolean closed = false;
@@ -231,7 +223,7 @@ public abstract class TcpContract {
 
   @Test
   void aClientThatNeverReadsIsPausedAndThenClosed() throws Exception {
-    try (Frontends frontends = start(StreamOptions.DEFAULTS.withIdleTimeout(SHORT));
+    try (Frontends frontends = start(TestStreams.withIdleTimeout(TestStreams.DEFAULTS, SHORT));
         StreamClient client = connect(frontends)) {
       byte[] queries = Queries.pipeline(0, 1000);
       CompletableFuture<Void> flood =
@@ -275,17 +267,18 @@ public abstract class TcpContract {
 
   @Test
   void onlyLargePartialMessagesAreEvictedForMemory() throws Exception {
-    FrontendOptions options =
-        FrontendOptions.on(address("127.0.0.1", 0))
+    TestFrontends options =
+        TestFrontends.on(address("127.0.0.1", 0))
             .withTransport(transport())
             .withEventLoops(1)
-            .withStreams(StreamOptions.DEFAULTS.withBuffersBytes(StreamOptions.BUFFERS_BYTES_MIN));
+            .withStreams(
+                TestStreams.withBuffersBytes(
+                    TestStreams.DEFAULTS, StreamOptions.BUFFERS_BYTES_MIN));
     byte[] half = new byte[60_000];
     half[0] = (byte) 0xff;
     List<StreamClient> large = new ArrayList<>();
     try (Frontends frontends =
-            Frontends.start(
-                options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
+            options.start(Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
         StreamClient small = connect(frontends)) {
       byte[] query = Queries.framed(7);
       small.send(Arrays.copyOf(query, 9));
@@ -314,7 +307,8 @@ public abstract class TcpContract {
 
   @Test
   void connectionsPerClientAreLimited() throws IOException {
-    try (Frontends frontends = start(StreamOptions.DEFAULTS.withMaxConnectionsPerClient(2))) {
+    try (Frontends frontends =
+        start(TestStreams.withMaxConnectionsPerClient(TestStreams.DEFAULTS, 2))) {
       StreamClient first = connect(frontends);
       assertAnswered(first, 1);
       try (StreamClient second = connect(frontends)) {
@@ -335,7 +329,8 @@ public abstract class TcpContract {
 
   @Test
   void theClientLimitAppliesPerAddress() throws IOException {
-    try (Frontends frontends = start(StreamOptions.DEFAULTS.withMaxConnectionsPerClient(1));
+    try (Frontends frontends =
+            start(TestStreams.withMaxConnectionsPerClient(TestStreams.DEFAULTS, 1));
         StreamClient first = connect(frontends)) {
       assertAnswered(first, 1);
       InetSocketAddress server = frontends.tcpAddresses().getFirst();
@@ -353,14 +348,14 @@ public abstract class TcpContract {
 
   @Test
   void withTooManyConnectionsTheIdlestIsClosed() throws Exception {
-    FrontendOptions options =
-        FrontendOptions.on(address("127.0.0.1", 0))
+    TestFrontends options =
+        TestFrontends.on(address("127.0.0.1", 0))
             .withTransport(transport())
             .withEventLoops(1)
-            .withStreams(StreamOptions.DEFAULTS.withMaxConnections(3));
+            .withStreams(TestStreams.DEFAULTS.withMaxConnections(3));
     List<StreamClient> clients = new ArrayList<>();
     try (Frontends frontends =
-        Frontends.start(options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure)) {
+        options.start(Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure)) {
       for (int i = 0; i < 3; i++) {
         clients.add(connect(frontends));
         assertAnswered(clients.get(i), i);
@@ -382,7 +377,8 @@ public abstract class TcpContract {
 
   @Test
   void queriesPerConnectionAreLimited() throws IOException {
-    try (Frontends frontends = start(StreamOptions.DEFAULTS.withMaxQueriesPerConnection(5));
+    try (Frontends frontends =
+            start(TestStreams.withMaxQueriesPerConnection(TestStreams.DEFAULTS, 5));
         StreamClient client = connect(frontends)) {
       client.send(Queries.pipeline(0, 8));
       for (int id = 0; id < 5; id++) {
@@ -433,7 +429,7 @@ public abstract class TcpContract {
   @Test
   void relayedAnswersMayArriveOutOfOrder() throws Exception {
     FakeRelay relay = new FakeRelay();
-    try (Frontends frontends = start(StreamOptions.DEFAULTS, relay);
+    try (Frontends frontends = start(TestStreams.DEFAULTS, relay);
         StreamClient client = connect(frontends)) {
       client.send(Queries.pipeline(0, 3));
       List<FakeRelay.PendingQuery> asked = List.of(relay.next(), relay.next(), relay.next());
@@ -450,7 +446,7 @@ public abstract class TcpContract {
   @Test
   void aFailedRelayGetsServfailAndAnUnansweredOneNothing() throws Exception {
     FakeRelay relay = new FakeRelay();
-    try (Frontends frontends = start(StreamOptions.DEFAULTS, relay);
+    try (Frontends frontends = start(TestStreams.DEFAULTS, relay);
         StreamClient client = connect(frontends)) {
       client.send(Queries.pipeline(0, 2));
       relay.next().exchange().unanswered();
@@ -465,7 +461,7 @@ public abstract class TcpContract {
   void manyPendingQueriesPauseReadingAndAreAllAnswered() throws Exception {
     int count = 1000;
     FakeRelay relay = new FakeRelay();
-    try (Frontends frontends = start(StreamOptions.DEFAULTS, relay);
+    try (Frontends frontends = start(TestStreams.DEFAULTS, relay);
         StreamClient client = connect(frontends)) {
       client.send(Queries.pipeline(0, count));
       FakeRelay.PendingQuery first = relay.next();
@@ -488,7 +484,8 @@ public abstract class TcpContract {
   @Test
   void aConnectionClosesAfterItsLastRelayedAnswer() throws Exception {
     FakeRelay relay = new FakeRelay();
-    try (Frontends frontends = start(StreamOptions.DEFAULTS.withMaxQueriesPerConnection(5), relay);
+    try (Frontends frontends =
+            start(TestStreams.withMaxQueriesPerConnection(TestStreams.DEFAULTS, 5), relay);
         StreamClient halfClosed = connect(frontends);
         StreamClient full = connect(frontends)) {
       halfClosed.send(Queries.pipeline(0, 2));
@@ -508,7 +505,7 @@ public abstract class TcpContract {
   @Test
   void answersForAClosedConnectionAreDropped() throws Exception {
     FakeRelay relay = new FakeRelay();
-    try (Frontends frontends = start(StreamOptions.DEFAULTS, relay)) {
+    try (Frontends frontends = start(TestStreams.DEFAULTS, relay)) {
       StreamClient gone = connect(frontends);
       gone.send(Queries.pipeline(1, 2));
       List<FakeRelay.PendingQuery> asked = List.of(relay.next(), relay.next());
@@ -528,7 +525,8 @@ public abstract class TcpContract {
   @Test
   void aConnectionWithAPendingQueryIsNotIdle() throws Exception {
     FakeRelay relay = new FakeRelay();
-    try (Frontends frontends = start(StreamOptions.DEFAULTS.withIdleTimeout(SHORT), relay);
+    try (Frontends frontends =
+            start(TestStreams.withIdleTimeout(TestStreams.DEFAULTS, SHORT), relay);
         StreamClient client = connect(frontends)) {
       client.send(Queries.framed(1));
       Thread.sleep(3 * SHORT.toMillis());
@@ -542,7 +540,7 @@ public abstract class TcpContract {
   @Test
   void drainingWaitsForRelayedAnswers() throws Exception {
     FakeRelay relay = new FakeRelay();
-    Frontends frontends = start(StreamOptions.DEFAULTS, relay);
+    Frontends frontends = start(TestStreams.DEFAULTS, relay);
     try (StreamClient client = connect(frontends)) {
       client.send(Queries.framed(1));
       FakeRelay.PendingQuery asked = relay.next();

@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
-import io.swarmdns.transport.core.FrontendOptions;
 import io.swarmdns.transport.core.IoTransport;
 import io.swarmdns.transport.core.Relay;
 import io.swarmdns.transport.core.StreamOptions;
@@ -68,7 +67,7 @@ public abstract class TlsContract {
   }
 
   private Frontends start(TlsOptions.Identity identity, IoTransport transport) throws IOException {
-    return start(identity, transport, StreamOptions.DEFAULTS, Duration.ofSeconds(5));
+    return start(identity, transport, TestStreams.DEFAULTS, Duration.ofSeconds(5));
   }
 
   private Frontends start(
@@ -77,14 +76,11 @@ public abstract class TlsContract {
       StreamOptions streams,
       Duration handshakeTimeout)
       throws IOException {
-    return Frontends.start(
-        options(identity, transport, streams, handshakeTimeout),
-        Engines::withoutZones,
-        Relay.NONE,
-        Engines::recordLoopFailure);
+    return options(identity, transport, streams, handshakeTimeout)
+        .start(Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
   }
 
-  private FrontendOptions options(
+  private TestFrontends options(
       TlsOptions.Identity identity,
       IoTransport transport,
       StreamOptions streams,
@@ -96,7 +92,7 @@ public abstract class TlsContract {
             engine,
             handshakeTimeout,
             Duration.ofMillis(50));
-    return FrontendOptions.on(address("127.0.0.1", 0))
+    return TestFrontends.on(address("127.0.0.1", 0))
         .withTransport(transport)
         .withEventLoops(2)
         .withStreams(streams)
@@ -137,10 +133,10 @@ public abstract class TlsContract {
   @EnumSource(names = {"NATIVE", "NIO"})
   void relayedQueriesAreAnswered(IoTransport transport) throws Exception {
     FakeRelay relay = new FakeRelay();
-    FrontendOptions options =
-        options(SELF_SIGNED, transport, StreamOptions.DEFAULTS, Duration.ofSeconds(5));
+    TestFrontends options =
+        options(SELF_SIGNED, transport, TestStreams.DEFAULTS, Duration.ofSeconds(5));
     try (Frontends frontends =
-            Frontends.start(options, Engines::withRemoteZones, relay, Engines::recordLoopFailure);
+            options.start(Engines::withRemoteZones, relay, Engines::recordLoopFailure);
         StreamClient client = new StreamClient(connect(frontends, trusting()))) {
       client.send(Queries.pipeline(0, 1000));
       if (engine == TlsOptions.Engine.JDK) {
@@ -299,7 +295,7 @@ public abstract class TlsContract {
             start(
                 SELF_SIGNED,
                 IoTransport.AUTO,
-                StreamOptions.DEFAULTS,
+                TestStreams.DEFAULTS,
                 TlsOptions.HANDSHAKE_TIMEOUT_MIN);
         StreamClient silent = StreamClient.connect(frontends.tlsAddresses().getFirst())) {
       assertTrue(silent.isClosedWithin(LONG_MILLIS));
@@ -320,7 +316,8 @@ public abstract class TlsContract {
   @Test
   void anIdleConnectionIsClosedGracefully() throws Exception {
     // On a busy machine, a shorter timeout can end the connection before the first query.
-    StreamOptions streams = StreamOptions.DEFAULTS.withIdleTimeout(Duration.ofSeconds(2));
+    StreamOptions streams =
+        TestStreams.withIdleTimeout(TestStreams.DEFAULTS, Duration.ofSeconds(2));
     try (Frontends frontends =
             start(SELF_SIGNED, IoTransport.AUTO, streams, Duration.ofSeconds(5));
         StreamClient client = new StreamClient(connect(frontends, trusting()))) {

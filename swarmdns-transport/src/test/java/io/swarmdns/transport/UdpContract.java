@@ -13,7 +13,6 @@ import io.swarmdns.transport.core.DeferredQuery;
 import io.swarmdns.transport.core.DnsEventLoop;
 import io.swarmdns.transport.core.FrontendCounters;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
-import io.swarmdns.transport.core.FrontendOptions;
 import io.swarmdns.transport.core.IoTransport;
 import io.swarmdns.transport.core.Relay;
 import io.swarmdns.transport.udp.DatagramRing;
@@ -63,9 +62,8 @@ public abstract class UdpContract {
         Arrays.stream(addresses)
             .map(literal -> address(literal, 0))
             .toArray(InetSocketAddress[]::new);
-    FrontendOptions options =
-        FrontendOptions.on(listen).withTransport(transport()).withEventLoops(2);
-    return Frontends.start(options, responders, relay, Engines::recordLoopFailure);
+    TestFrontends options = TestFrontends.on(listen).withTransport(transport()).withEventLoops(2);
+    return options.start(responders, relay, Engines::recordLoopFailure);
   }
 
   public static InetSocketAddress address(String literal, int port) {
@@ -189,13 +187,11 @@ public abstract class UdpContract {
   void aSecondServerOnThePortIsRefused() throws IOException {
     try (Frontends frontends = start("127.0.0.1")) {
       InetSocketAddress taken = frontends.udpAddresses().getFirst();
-      FrontendOptions options = FrontendOptions.on(taken).withTransport(transport());
+      TestFrontends options = TestFrontends.on(taken).withTransport(transport());
       BindException refused =
           assertThrows(
               BindException.class,
-              () ->
-                  Frontends.start(
-                      options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure));
+              () -> options.start(Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure));
       assertTrue(refused.toString().contains("127.0.0.1"), refused.toString());
     }
   }
@@ -231,12 +227,10 @@ public abstract class UdpContract {
       other.setOption(StandardSocketOptions.SO_REUSEPORT, true);
       other.bind(address("127.0.0.1", 0));
       InetSocketAddress taken = (InetSocketAddress) other.getLocalSocketAddress();
-      FrontendOptions options = FrontendOptions.on(taken).withTransport(transport());
+      TestFrontends options = TestFrontends.on(taken).withTransport(transport());
       return assertThrows(
           BindException.class,
-          () ->
-              Frontends.start(
-                  options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure));
+          () -> options.start(Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure));
     }
   }
 
@@ -245,10 +239,9 @@ public abstract class UdpContract {
     Frontends first = start("127.0.0.1");
     InetSocketAddress address = first.udpAddresses().getFirst();
     first.close();
-    FrontendOptions options = FrontendOptions.on(address).withTransport(transport());
+    TestFrontends options = TestFrontends.on(address).withTransport(transport());
     try (Frontends second =
-            Frontends.start(
-                options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
+            options.start(Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
         DatagramSocket client = new DatagramSocket()) {
       assertAnswered(client, "127.0.0.1", port(second), 1);
     }
@@ -447,10 +440,10 @@ public abstract class UdpContract {
   @Test
   void relayedQueriesPerEventLoopAreLimited() throws Exception {
     FakeRelay relay = new FakeRelay();
-    FrontendOptions options =
-        FrontendOptions.on(address("127.0.0.1", 0)).withTransport(transport()).withEventLoops(1);
+    TestFrontends options =
+        TestFrontends.on(address("127.0.0.1", 0)).withTransport(transport()).withEventLoops(1);
     try (Frontends frontends =
-            Frontends.start(options, Engines::withRemoteZones, relay, Engines::recordLoopFailure);
+            options.start(Engines::withRemoteZones, relay, Engines::recordLoopFailure);
         DatagramSocket client = new DatagramSocket()) {
       client.setSoTimeout(RECEIVE_MILLIS);
       List<FakeRelay.PendingQuery> asked = new ArrayList<>();

@@ -26,13 +26,6 @@ public record Epoch(ByteString swarm, ByteString id, ByteString key) {
   private static final int KEY_BYTES = 32;
   private static final int STORED_BYTES_MAX = 1 << 20;
 
-  /// Starts an epoch for a cluster that was not restored from another cluster's backups.
-  public static Epoch begin(
-      Vault vault, PointSigner signer, Collection<Recipient> recipients, SecureRandom random)
-      throws IOException {
-    return begin(vault, signer, recipients, List.of(), random);
-  }
-
   /// Starts an epoch. The new key is wrapped for the recipients and stored in the vault before
   /// anything is encrypted with it.
   ///

@@ -10,7 +10,6 @@ import java.util.Map;
 
 /// Provides and caches the epoch keys that are needed to decrypt backups. Not thread-safe.
 public final class EpochKeys {
-  private final ByteString cluster;
   private final Map<ByteString, Epoch> opened = new HashMap<>();
   private final Source more;
   private boolean hasMetOtherRecipients;
@@ -19,16 +18,15 @@ public final class EpochKeys {
     Epoch open(ByteString epoch) throws IOException;
   }
 
-  private EpochKeys(ByteString cluster, Source more) {
-    this.cluster = cluster;
+  private EpochKeys(Source more) {
     this.more = more;
   }
 
   /// Returns a provider that reads keys from a vault and unwraps them with a recipient's identity.
   /// Only keys signed by the cluster that the identity trusts are accepted.
   public static EpochKeys of(Vault vault, BackupIdentity identity) {
-    var cluster = identity.signer().getSwarm();
-    return new EpochKeys(cluster, epoch -> Epoch.open(vault, epoch, identity));
+
+    return new EpochKeys(epoch -> Epoch.open(vault, epoch, identity));
   }
 
   /// Returns a provider for keys that a recipient has already unwrapped elsewhere.
@@ -36,18 +34,12 @@ public final class EpochKeys {
   /// @param keys the 32-byte keys, by epoch ID
   public static EpochKeys of(ByteString cluster, Map<ByteString, ByteString> keys) {
     var known =
-        new EpochKeys(
-            cluster,
-            epoch -> {
-              throw new IOException(
-                  "the decryption key for backup epoch " + epoch + " was not provided");
-            });
+        new EpochKeys(epoch -> {
+          throw new IOException(
+              "the decryption key for backup epoch " + epoch + " was not provided");
+        });
     keys.forEach((id, key) -> known.opened.put(id, new Epoch(cluster, id, key)));
     return known;
-  }
-
-  ByteString cluster() {
-    return cluster;
   }
 
   /// Returns the epochs that have been opened so far.

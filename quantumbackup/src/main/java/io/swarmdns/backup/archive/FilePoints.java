@@ -14,7 +14,6 @@ import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
 import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -83,22 +82,9 @@ public final class FilePoints {
     }
   }
 
-  /// Returns the newest restore point of a node's files.
-  ///
-  /// @param untilMillis restore points after this time are ignored
-  /// @throws IOException if the newest candidate fails verification; older ones are not tried
-  public static Optional<BackupPoint> newest(
-      Vault vault, String node, long untilMillis, SignerKeys signer) throws IOException {
-    var refused = new ArrayList<String>();
-    var point = newest(vault, node, untilMillis, signer, refused);
-    if (!refused.isEmpty()) {
-      throw new IOException(refused.getFirst());
-    }
-    return point;
-  }
-
   /// Returns the newest intact restore point of a node's files.
   ///
+  /// @param untilMillis restore points after this time are ignored
   /// @param refused receives a message for each newer restore point that is damaged or unreadable
   public static Optional<BackupPoint> newest(
       Vault vault, String node, long untilMillis, SignerKeys signer, List<String> refused)

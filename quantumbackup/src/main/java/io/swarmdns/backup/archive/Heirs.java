@@ -80,24 +80,6 @@ public final class Heirs {
     }
   }
 
-  /// Returns one copy of the identity for each trusted cluster. The cluster for which the identity
-  /// was created comes first, and each heir follows its predecessor.
-  ///
-  /// @param vaults the vaults to search for backups of these clusters
-  /// @throws IOException if an epoch key cannot be read
-  public static List<BackupIdentity> of(List<? extends Vault> vaults, BackupIdentity identity)
-      throws IOException {
-    var keys = new ArrayList<StoredKey>();
-    var failures = new ArrayList<IOException>();
-    for (var vault : vaults) {
-      keys.addAll(StoredKey.readAll(vault, failures));
-    }
-    if (!failures.isEmpty()) {
-      throw failures.getFirst();
-    }
-    return trusted(identity, keys);
-  }
-
   /// Returns a copy of the identity that trusts the backups of one cluster in a vault. If the
   /// cluster has no backups yet, the result is the identity itself.
   ///

@@ -13,22 +13,17 @@ import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.proto.JournalEntries;
 import io.swarmdns.proto.JournalEntry;
 import io.swarmdns.proto.JournalSegment;
-import io.swarmdns.proto.SignedPoint;
 import io.swarmdns.proto.SignerKeys;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.security.SecureRandom;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 /// Writes and reads the journal: the committed entries of a placement group's log, saved in
 /// segments shortly after their commit. Replaying the journal brings a restore point up to date.
 ///
 /// Segments from successive leaders can overlap. An entry is identical in all segments of one
-/// [io.swarmdns.backup.vault.Branch]. The reading methods use the branch that a restore prefers.
+/// [io.swarmdns.backup.vault.Branch]. [JournalReader] reads a branch.
 public final class Journal {
   /// The format version that this build writes, and the highest that it can read.
   private static final int FORMAT = 2;
@@ -44,37 +39,12 @@ public final class Journal {
 
   private Journal() {}
 
-  /// The part of a placement group's log that a segment covers: the indexes above `after`, up to
-  /// and including `last`.
-  ///
-  /// @param term the term of the leader that saves the segment
-  public record Range(int group, long term, long after, long last) {}
-
   /// Writes a segment. The segment is durable when this method returns.
   ///
+  /// @param header the segment's group, term, indexes, lineage and link
   /// @param entries the entries in log order, excluding the log's internal entries
   /// @return the segment's object name
   public static ObjectName add(
-      Vault vault,
-      Epoch epoch,
-      Range range,
-      List<JournalEntry> entries,
-      PointSigner signer,
-      SecureRandom random)
-      throws IOException {
-    var header =
-        JournalSegment.newBuilder()
-            .setGroup(range.group)
-            .setTerm(range.term)
-            .setAfter(range.after)
-            .setLast(range.last);
-    return addLinked(vault, epoch, header.build(), entries, signer, random);
-  }
-
-  /// Like [#add], for a segment that can name its history.
-  ///
-  /// @param header the segment's group, term, indexes, lineage and link
-  public static ObjectName addLinked(
       Vault vault,
       Epoch epoch,
       JournalSegment header,
@@ -114,80 +84,6 @@ public final class Journal {
   @FunctionalInterface
   public interface Sink {
     void take(JournalEntry entry) throws IOException;
-  }
-
-  /// Passes the entries above index `after` to the sink, up to the first gap in the journal.
-  ///
-  /// @param refused receives a message for each segment that is damaged or fails verification
-  /// @return the index up to which all entries were read
-  /// @throws IOException if the sink fails or the vault cannot be listed
-  public static long read(
-      Vault vault,
-      int group,
-      long after,
-      SignerKeys signer,
-      EpochKeys keys,
-      Sink sink,
-      List<String> refused)
-      throws IOException {
-    return new JournalReader(vault, preferred(vault, group, signer), signer)
-        .read(after, 0, keys, sink, refused);
-  }
-
-  /// Reads the journal like [#read], but verifies and decrypts every segment, including redundant
-  /// ones.
-  public static long verify(
-      Vault vault,
-      int group,
-      long after,
-      SignerKeys signer,
-      EpochKeys keys,
-      Sink sink,
-      List<String> refused)
-      throws IOException {
-    var all = new JournalReader(vault, vault.list(ObjectName.journal(group)), signer);
-    var problems = new ArrayList<String>();
-    for (var name : all.segments()) {
-      var _ = all.open(name, keys, problems);
-    }
-    long reached = read(vault, group, after, signer, keys, sink, problems);
-    problems.stream().distinct().forEach(refused::add);
-    return reached;
-  }
-
-  private static List<ObjectName> preferred(Vault vault, int group, SignerKeys signer)
-      throws IOException {
-    var branches = GroupHistory.branches(vault, group, signer);
-    return branches.isEmpty()
-        ? vault.list(ObjectName.journal(group))
-        : branches.getFirst().segments();
-  }
-
-  /// Returns the highest index that any segment of this cluster claims to cover, including damaged
-  /// segments and segments after a gap.
-  ///
-  /// @param reached the index up to which the journal was read; the result is never lower
-  public static long newest(Vault vault, int group, long reached, SignerKeys signer)
-      throws IOException {
-    return new JournalReader(vault, preferred(vault, group, signer), signer).newestIndex(reached);
-  }
-
-  /// Returns the IDs of the epochs whose keys are needed to read the entries above an index.
-  /// Signatures are not verified until the segments are read.
-  public static Set<ByteString> epochs(Vault vault, int group, long after) throws IOException {
-    var epochs = new HashSet<ByteString>();
-    for (var name : vault.list(ObjectName.journal(group))) {
-      if (name.position().getIndex() <= after) {
-        continue;
-      }
-      try {
-        var signed = SignedPoint.parseFrom(vault.read(name, SEGMENT_BYTES_MAX));
-        epochs.add(JournalSegment.parseFrom(signed.getPoint()).getEpoch());
-      } catch (NoSuchFileException | InvalidProtocolBufferException e) {
-        // Skip the segment: another segment may cover the same entries.
-      }
-    }
-    return epochs;
   }
 
   static List<JournalEntry> decrypt(JournalSegment segment, EpochKeys keys) throws IOException {

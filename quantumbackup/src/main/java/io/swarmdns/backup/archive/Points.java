@@ -46,26 +46,12 @@ public final class Points {
     public State {
       groups = List.copyOf(groups);
     }
-
-    /// Creates the metadata for a cluster that has only this placement group.
-    public State(
-        int group, long sequence, ByteString previous, long index, long term, long timeMillis) {
-      this(group, sequence, previous, index, term, timeMillis, List.of(group));
-    }
   }
 
   /// Signs a restore point and stores it in the vault, which makes the archive restorable.
   ///
-  /// @return the hash of the signed restore point, to be recorded in the next one
-  public static ByteString add(
-      Vault vault, Epoch epoch, State state, ArchiveWriter.Archive archive, PointSigner signer)
-      throws IOException {
-    return add(vault, epoch, state, Lineage.getDefaultInstance(), PointDates.NONE, archive, signer);
-  }
-
-  /// Stores a restore point that names its history.
-  ///
   /// @param lineage ends at the index of `state`; empty for an unlinked restore point
+  /// @return the hash of the signed restore point, to be recorded in the next one
   public static ByteString add(
       Vault vault,
       Epoch epoch,

@@ -3,7 +3,6 @@ package io.swarmdns.backup.archive;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
-import io.swarmdns.backup.vault.Contents;
 import io.swarmdns.backup.vault.Lineages;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.PointDates;
@@ -15,10 +14,22 @@ import io.swarmdns.proto.SignedPoint;
 import io.swarmdns.proto.SignerKeys;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.OptionalInt;
 
 /// Verifies backup objects and reads their unencrypted metadata. No decryption key is needed.
-public final class StoredContents implements Contents {
+public final class StoredContents {
+  /// The number of bytes at the start of a journal segment that suffice to identify its epoch key.
+  public static final int BEGINNING_BYTES = 1024;
+
+  private StoredContents() {}
+
+  /// The unencrypted metadata of a restore point.
+  ///
+  /// @param index the index of the last log entry in the backup; the journal continues from there
+  /// @param objects the objects that the restore point refers to
+  public record Point(long index, List<ObjectName> objects) {}
+
   /// Verifies that the bytes are the object with this name. If the name contains a hash, the bytes
   /// must match that hash. Otherwise they must be signed by the cluster.
   ///
@@ -64,8 +75,7 @@ public final class StoredContents implements Contents {
     }
   }
 
-  @Override
-  public Point point(byte[] bytes) throws IOException {
+  public static Point point(byte[] bytes) throws IOException {
     try {
       var point = BackupPoint.parseFrom(SignedPoint.parseFrom(bytes).getPoint());
       var names = new ArrayList<ObjectName>();
@@ -80,8 +90,9 @@ public final class StoredContents implements Contents {
     }
   }
 
-  @Override
-  public Lineage lineage(ObjectName name, byte[] bytes) throws IOException {
+  /// Returns the lineage of a restore point or journal segment, which is empty for an unlinked
+  /// object.
+  public static Lineage lineage(ObjectName name, byte[] bytes) throws IOException {
     var content = SignedPoint.parseFrom(bytes).getPoint();
     if (name.isPoint()) {
       return BackupPoint.parseFrom(content).getLineage();
@@ -93,15 +104,15 @@ public final class StoredContents implements Contents {
     return lineage;
   }
 
-  @Override
-  public PointDates dates(byte[] point) throws IOException {
+  public static PointDates dates(byte[] point) throws IOException {
     return PointDates.of(BackupPoint.parseFrom(SignedPoint.parseFrom(point).getPoint()));
   }
 
   /// Reads the epoch ID from the start of a journal segment. The entries, which can be large,
   /// follow that field and are not needed.
-  @Override
-  public ObjectName keyOfJournal(byte[] beginning) throws IOException {
+  ///
+  /// @param beginning at least the segment's first [#BEGINNING_BYTES] bytes, or all of it
+  public static ObjectName keyOfJournal(byte[] beginning) throws IOException {
     var in = CodedInputStream.newInstance(beginning);
     try {
       if (in.readTag() == tag(SignedPoint.POINT_FIELD_NUMBER)) {

@@ -2,15 +2,12 @@ package io.swarmdns.backup.archive;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.swarmdns.backup.vault.JoinedVault;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.OwnVault;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.proto.BackupPoint;
 import io.swarmdns.proto.SignedPoint;
-import io.swarmdns.proto.SignerKeys;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 
@@ -65,27 +62,5 @@ public final class SwarmPart {
   ///   truncated to zero bytes, the result is false
   static boolean isOtherCluster(ByteString claimed, ByteString cluster) {
     return !claimed.isEmpty() && !claimed.equals(cluster);
-  }
-
-  /// Returns a combined view of the vaults that contain backups of one cluster.
-  ///
-  /// @param signer the cluster's public signing keys
-  public static JoinedVault of(List<Vault> vaults, SignerKeys signer) throws IOException {
-    var having = new ArrayList<Vault>();
-    for (var vault : vaults) {
-      if (has(vault, signer)) {
-        having.add(vault);
-      }
-    }
-    return new JoinedVault(having.isEmpty() ? vaults : having, new ObjectChecks(signer));
-  }
-
-  private static boolean has(Vault vault, SignerKeys signer) throws IOException {
-    for (var name : vault.list(ObjectName.POINTS)) {
-      if (!ObjectOwner.isForeign(name, read(vault, name), signer)) {
-        return true;
-      }
-    }
-    return false;
   }
 }

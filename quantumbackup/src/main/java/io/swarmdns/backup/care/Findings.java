@@ -128,7 +128,7 @@ final class Findings implements Inventory {
     }
     byte[] content = vault.read(segment, ObjectName.OBJECT_BYTES_MAX);
     StoredContents.check(segment, content, signer);
-    return Optional.of(new StoredContents().lineage(segment, content));
+    return Optional.of(StoredContents.lineage(segment, content));
   }
 
   @Override

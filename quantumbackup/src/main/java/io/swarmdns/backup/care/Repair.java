@@ -71,11 +71,6 @@ final class Repair {
     return refused;
   }
 
-  /// Returns the first error with which the vault has refused a new object.
-  Optional<IOException> writeFailure() {
-    return writeFailures.stream().findFirst();
-  }
-
   /// Completes the restore points and journal segments that the vault already has.
   void completeExisting() throws InterruptedException {
     // The descending order starts with the newest restore points, in case the vault becomes full.
@@ -171,7 +166,7 @@ final class Repair {
     }
     try {
       var copy = sources.fetch(segment).orElseThrow(() -> new IOException(NO_COPY));
-      return Optional.of(new StoredContents().lineage(segment, copy.bytes()));
+      return Optional.of(StoredContents.lineage(segment, copy.bytes()));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException();

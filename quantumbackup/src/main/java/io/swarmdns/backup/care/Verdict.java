@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.backup.archive.ObjectOwner;
 import io.swarmdns.backup.archive.StoredContents;
 import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.backup.vault.PointDates;
 import io.swarmdns.backup.vault.RestorePoint;
 import io.swarmdns.proto.BackupPoint;
 import io.swarmdns.proto.SignedPoint;
@@ -51,9 +52,7 @@ sealed interface Verdict {
       if (name.isPoint()) {
         return ofPoint(name, bytes);
       }
-      return name.span().isPresent()
-          ? new Segment(new StoredContents().keyOfJournal(bytes))
-          : new Data();
+      return name.span().isPresent() ? new Segment(StoredContents.keyOfJournal(bytes)) : new Data();
     } catch (IOException _) {
       return switch (ObjectOwner.of(name, bytes, signer)) {
         case OWN -> new Damaged();
@@ -64,8 +63,10 @@ sealed interface Verdict {
   }
 
   private static Point ofPoint(ObjectName name, byte[] bytes) throws IOException {
-    var metadata = RestorePoint.parse(name, bytes, new StoredContents());
     var point = BackupPoint.parseFrom(SignedPoint.parseFrom(bytes).getPoint());
+    var objects = StoredContents.point(bytes).objects();
+    var metadata =
+        new RestorePoint(name, point.getIndex(), point.getLineage(), PointDates.of(point), objects);
     var sizes = new HashMap<ObjectName, Long>();
     point.getPacksList().forEach(pack -> sizes.put(ObjectName.of(pack), pack.getSize()));
     sizes.put(ObjectName.of(point.getContents()), point.getContents().getSize());

@@ -1,5 +1,5 @@
-/// Maintains a vault without any decryption key. [Scrub] rereads the stored objects to detect
-/// damage, and [Completion] fetches missing objects from other vaults.
+/// Maintains a vault without any decryption key. Start reading at [VaultVerifier], which rereads
+/// the stored objects to detect damage, and fetches missing objects from other vaults.
 @NullMarked
 package io.swarmdns.backup.care;
 

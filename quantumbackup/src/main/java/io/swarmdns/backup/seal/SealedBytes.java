@@ -49,11 +49,6 @@ public final class SealedBytes {
     size = (segments - 1) * format.plainBytes() + openedBytes;
   }
 
-  /// Returns the size of the plaintext, in bytes.
-  public int size() {
-    return size;
-  }
-
   /// Reads exactly `length` bytes of plaintext, starting at `position`.
   public void read(int position, byte[] to, int offset, int length) throws IOException {
     if (position < 0 || length < 0 || length > size - position) {

@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileTime;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.time.Instant;
@@ -204,13 +203,6 @@ public final class DirectoryVault extends OwnVault {
   }
 
   @Override
-  byte[] readPrefix(ObjectName name, int bytesMax) throws IOException {
-    try (var in = Files.newInputStream(path(name))) {
-      return in.readNBytes(bytesMax);
-    }
-  }
-
-  @Override
   long modifiedSeconds(ObjectName name) throws IOException {
     return Files.getLastModifiedTime(path(name)).to(TimeUnit.SECONDS);
   }
@@ -267,23 +259,7 @@ public final class DirectoryVault extends OwnVault {
     return true;
   }
 
-  /// Quarantines a damaged object by moving it to the `damaged` directory. The object then counts
-  /// as missing and can be stored again.
-  public void putAside(ObjectName name) throws IOException {
-    Path target = directory.resolve(ASIDE).resolve(name.text());
-    // Every object name has a directory part.
-    createDirectories(Objects.requireNonNull(target.getParent()));
-    capacity.remove(size(name));
-    DurableFiles.renameWithoutSync(path(name), target);
-    Files.setLastModifiedTime(target, FileTime.from(Instant.now()));
-  }
-
-  /// Returns the quarantined objects that have not been replaced yet.
-  public List<ObjectName> aside() throws IOException {
-    return lacking(quarantine().list(""));
-  }
-
-  /// Returns the quarantined objects as a vault.
+  /// Returns the objects that earlier releases have quarantined as damaged.
   public DirectoryVault quarantine() {
     return new DirectoryVault(directory.resolve(ASIDE));
   }

@@ -25,9 +25,6 @@ public abstract sealed class OwnVault implements Vault permits DirectoryVault, S
   /// Overwrites a damaged object with a verified copy. After a failure, the object is unchanged.
   public abstract void replace(ObjectName name, byte[] bytes) throws IOException;
 
-  /// Reads at most `bytesMax` bytes from the start of an object, without verifying them.
-  abstract byte[] readPrefix(ObjectName name, int bytesMax) throws IOException;
-
   /// Returns the time at which an object was stored, in seconds since 1970.
   ///
   /// @throws java.nio.file.NoSuchFileException if the object does not exist

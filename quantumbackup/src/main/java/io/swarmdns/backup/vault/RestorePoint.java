@@ -1,7 +1,6 @@
 package io.swarmdns.backup.vault;
 
 import io.swarmdns.proto.Lineage;
-import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 
@@ -11,14 +10,6 @@ import java.util.List;
 /// @param objects the objects to which the restore point refers
 public record RestorePoint(
     ObjectName name, long index, Lineage lineage, PointDates dates, List<ObjectName> objects) {
-  /// Parses a stored restore point, without verifying it.
-  public static RestorePoint parse(ObjectName name, byte[] bytes, Contents contents)
-      throws IOException {
-    var point = contents.point(bytes);
-    return new RestorePoint(
-        name, point.index(), contents.lineage(name, bytes), contents.dates(bytes), point.objects());
-  }
-
   /// Divides the restore points and journal segments of one owner into branches, starting with the
   /// branch that a restore prefers.
   public static List<Branch> branches(

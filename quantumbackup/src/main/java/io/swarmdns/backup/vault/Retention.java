@@ -1,10 +1,8 @@
 package io.swarmdns.backup.vault;
 
-import io.swarmdns.proto.Lineage;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -18,9 +16,6 @@ import java.util.TreeSet;
 /// belong to a backup in progress. It stays while an unreadable restore point or another cluster
 /// could need it. If the vault locks its objects, everything is kept at least for the lock period.
 public final class Retention {
-  /// The number of bytes at the start of a journal segment that suffice to identify its epoch key.
-  public static final int BEGINNING_BYTES = 1024;
-
   private static final Duration UNNAMED = Duration.ofDays(1);
 
   /// How long a damaged object stays in quarantine. After this time the damaged copy is deleted,
@@ -40,7 +35,7 @@ public final class Retention {
   private final Set<ObjectName> expired = new TreeSet<>();
 
   /// @param nowSeconds the time by the clock that dates the files of the vault
-  private Retention(OwnVault vault, Inventory inventory, RetentionPolicy policy, long nowSeconds)
+  Retention(OwnVault vault, Inventory inventory, RetentionPolicy policy, long nowSeconds)
       throws IOException {
     this.vault = vault;
     this.inventory = inventory;
@@ -92,29 +87,6 @@ public final class Retention {
         expired.add(name);
       }
     }
-  }
-
-  /// Returns the restore points that the retention policy keeps.
-  public static Set<ObjectName> kept(
-      Collection<ObjectName> points, Keeping keeping, long nowSeconds) {
-    var undated =
-        points.stream()
-            .distinct()
-            .map(name ->
-                new RestorePoint(name, 0, Lineage.getDefaultInstance(), PointDates.NONE, List.of()))
-            .toList();
-    return new RetentionPolicy(keeping, BackupAges.byCalendar(nowSeconds)).select(undated);
-  }
-
-  /// Determines which objects a vault must keep, without deleting anything. The vault must belong
-  /// to a single cluster, because this method verifies no signature.
-  ///
-  /// @throws IOException if a restore point cannot be read, because the objects that it needs are
-  ///   then unknown
-  public static Retention look(OwnVault vault, Keeping keeping, Contents contents, long nowSeconds)
-      throws IOException {
-    var policy = new RetentionPolicy(keeping, BackupAges.byCalendar(nowSeconds));
-    return new Retention(vault, UnverifiedInventory.of(vault, contents), policy, nowSeconds);
   }
 
   /// Determines which of a cluster's objects to keep. The vault's own clock decides the age of

@@ -13,7 +13,7 @@ public record RetentionPolicy(Keeping keeping, BackupAges ages) {
       new RetentionPolicy(
           new Keeping(
               Duration.ofSeconds(Long.MAX_VALUE), Duration.ZERO, Duration.ZERO, Duration.ZERO),
-          BackupAges.byCalendar(0));
+          BackupAges.TIMELESS);
 
   /// Returns the creation time of a restore point on the scale of [BackupAges].
   public long createdSeconds(RestorePoint point) {

@@ -219,22 +219,6 @@ public final class S3Vault extends OwnVault {
   }
 
   @Override
-  byte[] readPrefix(ObjectName name, int bytesMax) throws IOException {
-    return find(
-        name,
-        version ->
-            bucket
-                .client()
-                .getObjectAsBytes(request ->
-                    request
-                        .bucket(bucket.name())
-                        .key(bucket.key(name))
-                        .versionId(version)
-                        .range("bytes=0-" + (bytesMax - 1)))
-                .asByteArrayUnsafe());
-  }
-
-  @Override
   long modifiedSeconds(ObjectName name) throws IOException {
     return find(
             name,

@@ -25,18 +25,9 @@ public sealed interface VaultPlace {
 
   /// Opens the vault for reading. The location may also be a directory that contains the vault,
   /// such as a node's data directory or the root of its disk.
-  default OwnVault openForReading() {
-    return open();
-  }
-
-  /// Like [#openForReading], but reports the errors of the search.
   default OwnVault find() throws IOException {
     return open();
   }
-
-  /// Returns whether the location is known to exist. Returns false for a directory on a disk that
-  /// is not mounted, and after an I/O error.
-  boolean isThere();
 
   /// Returns the provider's name for the vault's region, or an empty string if the region is
   /// unknown.
@@ -67,15 +58,6 @@ public sealed interface VaultPlace {
             "var/lib/swarmdns/data/backup");
 
     @Override
-    public boolean isThere() {
-      try {
-        return FileStatus.isDirectory(path);
-      } catch (IOException _) {
-        return false;
-      }
-    }
-
-    @Override
     public DirectoryVault open() {
       return new DirectoryVault(path);
     }
@@ -83,15 +65,6 @@ public sealed interface VaultPlace {
     @Override
     public DirectoryVault openExisting() {
       return DirectoryVault.inExisting(path);
-    }
-
-    @Override
-    public DirectoryVault openForReading() {
-      try {
-        return find();
-      } catch (IOException _) {
-        return open(); // The released signature cannot report the error.
-      }
     }
 
     @Override
@@ -151,17 +124,6 @@ public sealed interface VaultPlace {
       implements VaultPlace {
     private static final String REGION = "us-east-1"; // the default for stores without regions
     private static final int LOCK_DAYS_MAX = 3650;
-
-    /// Creates a location that is verified with the system's CAs.
-    public Bucket(
-        String name,
-        String prefix,
-        Optional<URI> endpoint,
-        String region,
-        Optional<Path> credentials,
-        int lockDays) {
-      this(name, prefix, endpoint, region, credentials, lockDays, Optional.empty());
-    }
 
     /// Returns the location with this path appended to the prefix.
     Bucket below(String part) {
@@ -229,11 +191,6 @@ public sealed interface VaultPlace {
             "has an invalid lock-days value: expected a number from 1 to " + LOCK_DAYS_MAX);
       }
       return Integer.parseInt(text);
-    }
-
-    @Override
-    public boolean isThere() {
-      return true; // unknown until the first request
     }
 
     @Override

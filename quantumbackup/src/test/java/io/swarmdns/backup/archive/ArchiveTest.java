@@ -12,7 +12,9 @@ import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.backup.vault.PointDates;
 import io.swarmdns.proto.BackupPoint;
+import io.swarmdns.proto.Lineage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -62,14 +64,21 @@ class ArchiveTest {
 
   /// Saves a backup and returns its signed restore point.
   private ByteString save(long sequence, ByteString previous) throws IOException {
-    var epoch = Epoch.begin(vault, signer, List.of(alice.recipient()), random);
+    var epoch = Epoch.begin(vault, signer, List.of(alice.recipient()), List.of(), random);
     try (var writer = new ArchiveWriter(vault, epoch, random)) {
       for (var stream : streams.entrySet()) {
         writer.begin(stream.getKey());
         writer.write(stream.getValue());
       }
-      var state = new State(0, sequence, previous, 10 * sequence, 1, 1000 * sequence);
-      return Points.add(vault, epoch, state, writer.finish(), signer);
+      var state = new State(0, sequence, previous, 10 * sequence, 1, 1000 * sequence, List.of(0));
+      return Points.add(
+          vault,
+          epoch,
+          state,
+          Lineage.getDefaultInstance(),
+          PointDates.NONE,
+          writer.finish(),
+          signer);
     }
   }
 

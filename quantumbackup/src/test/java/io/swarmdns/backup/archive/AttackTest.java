@@ -11,9 +11,11 @@ import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.backup.seal.SealBrokenException;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.backup.vault.PointDates;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.proto.BackupPoint;
 import io.swarmdns.proto.EpochKey;
+import io.swarmdns.proto.Lineage;
 import io.swarmdns.proto.SignedPoint;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,15 +63,22 @@ class AttackTest {
 
   private Epoch epoch(BackupIdentity... recipients) throws IOException {
     return Epoch.begin(
-        vault, signer, Arrays.stream(recipients).map(BackupIdentity::recipient).toList(), random);
+        vault,
+        signer,
+        Arrays.stream(recipients).map(BackupIdentity::recipient).toList(),
+        List.of(),
+        random);
   }
 
   private BackupPoint save(Epoch epoch, int sequence, PointSigner by) throws IOException {
     try (var writer = new ArchiveWriter(vault, epoch, random)) {
       writer.begin("stream");
       writer.write(some(sequence));
-      var state = new Points.State(0, sequence, ByteString.EMPTY, sequence, 1, 1000L * sequence);
-      Points.add(vault, epoch, state, writer.finish(), by);
+      var state =
+          new Points.State(
+              0, sequence, ByteString.EMPTY, sequence, 1, 1000L * sequence, List.of(0));
+      Points.add(
+          vault, epoch, state, Lineage.getDefaultInstance(), PointDates.NONE, writer.finish(), by);
     }
     var signed = SignedPoint.parseFrom(vault.read(ObjectName.ofPoint(0, sequence), 1 << 20));
     return BackupPoint.parseFrom(signed.getPoint());

@@ -10,6 +10,8 @@ import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.JoinedVault;
 import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.backup.vault.PointDates;
+import io.swarmdns.proto.Lineage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -35,12 +37,19 @@ class JoinedVaultTest {
     var alice = BackupIdentity.create(signer.keys(), random);
     var first = new DirectoryVault(directory.resolve("first"));
     var second = new DirectoryVault(directory.resolve("second"));
-    var epoch = Epoch.begin(first, signer, List.of(alice.recipient()), random);
+    var epoch = Epoch.begin(first, signer, List.of(alice.recipient()), List.of(), random);
     try (var archive = new ArchiveWriter(first, epoch, random)) {
-      var state = new Points.State(0, 5, ByteString.EMPTY, 10, 1, 99);
-      Points.add(first, epoch, state, archive.finish(), signer);
+      var state = new Points.State(0, 5, ByteString.EMPTY, 10, 1, 99, List.of(0));
+      Points.add(
+          first,
+          epoch,
+          state,
+          Lineage.getDefaultInstance(),
+          PointDates.NONE,
+          archive.finish(),
+          signer);
     }
-    Journal.add(first, epoch, new Journal.Range(0, 1, 10, 11), List.of(), signer, random);
+    TestJournal.add(first, epoch, new TestJournal.Range(0, 1, 10, 11), List.of(), signer, random);
     var names = first.list("");
     assertEquals(4, names.size());
     for (var name : names) {

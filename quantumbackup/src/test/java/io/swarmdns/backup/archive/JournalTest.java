@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.backup.archive.Journal.Range;
+import io.swarmdns.backup.archive.TestJournal.Range;
 import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.backup.vault.DirectoryVault;
@@ -43,7 +43,7 @@ class JournalTest {
   @BeforeEach
   void setUp() throws IOException {
     vault = new DirectoryVault(directory);
-    epoch = Epoch.begin(vault, signer, List.of(alice.recipient()), random);
+    epoch = Epoch.begin(vault, signer, List.of(alice.recipient()), List.of(), random);
   }
 
   private ObjectName save(long term, long after, long last) throws IOException {
@@ -55,7 +55,11 @@ class JournalTest {
         LongStream.rangeClosed(after + 1, last)
             .mapToObj(index -> JournalEntry.newBuilder().setIndex(index).build())
             .toList();
-    return Journal.add(vault, epoch, new Range(GROUP, term, after, last), entries, by, random);
+    return TestJournal.add(vault, epoch, new Range(GROUP, term, after, last), entries, by, random);
+  }
+
+  private JournalReader reader() throws IOException {
+    return new JournalReader(vault, vault.list(ObjectName.journal(GROUP)), signer.keys());
   }
 
   /// Reads the journal after the given index, asserts that the entries are consecutive, and returns
@@ -63,14 +67,9 @@ class JournalTest {
   private long read(long after) throws IOException {
     var read = new ArrayList<Long>();
     long reached =
-        Journal.read(
-            vault,
-            GROUP,
-            after,
-            signer.keys(),
-            EpochKeys.of(vault, alice),
-            entry -> read.add(entry.getIndex()),
-            refused);
+        reader()
+            .read(
+                after, 0, EpochKeys.of(vault, alice), entry -> read.add(entry.getIndex()), refused);
     assertEquals(LongStream.rangeClosed(after + 1, reached).boxed().toList(), read);
     return reached;
   }
@@ -121,7 +120,7 @@ class JournalTest {
     Files.write(directory.resolve(save(1, 14, 20).text()), new byte[0]);
     assertEquals(14, read(10));
     assertEquals(1, refused.size());
-    assertEquals(20, Journal.newest(vault, GROUP, 14, signer.keys()));
+    assertEquals(20, reader().newestIndex(14));
   }
 
   @Test

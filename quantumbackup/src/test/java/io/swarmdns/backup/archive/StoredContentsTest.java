@@ -8,8 +8,9 @@ import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.ObjectName;
-import io.swarmdns.backup.vault.Retention;
+import io.swarmdns.backup.vault.PointDates;
 import io.swarmdns.proto.JournalEntry;
+import io.swarmdns.proto.Lineage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -33,12 +34,19 @@ class StoredContentsTest {
   private final BackupIdentity alice = BackupIdentity.create(signer.keys(), random);
 
   private Epoch save(DirectoryVault vault) throws IOException {
-    var epoch = Epoch.begin(vault, signer, List.of(alice.recipient()), random);
+    var epoch = Epoch.begin(vault, signer, List.of(alice.recipient()), List.of(), random);
     try (var writer = new ArchiveWriter(vault, epoch, random)) {
       writer.begin("stream");
       writer.write(new byte[10_000]);
-      var state = new Points.State(0, 5, ByteString.EMPTY, 77, 1, 1);
-      Points.add(vault, epoch, state, writer.finish(), signer);
+      var state = new Points.State(0, 5, ByteString.EMPTY, 77, 1, 1, List.of(0));
+      Points.add(
+          vault,
+          epoch,
+          state,
+          Lineage.getDefaultInstance(),
+          PointDates.NONE,
+          writer.finish(),
+          signer);
     }
     return epoch;
   }
@@ -48,7 +56,7 @@ class StoredContentsTest {
     var vault = new DirectoryVault(directory);
     var epoch = save(vault);
     var entry = List.of(JournalEntry.newBuilder().setIndex(78).build());
-    Journal.add(vault, epoch, new Journal.Range(0, 1, 77, 78), entry, signer, random);
+    TestJournal.add(vault, epoch, new TestJournal.Range(0, 1, 77, 78), entry, signer, random);
     var names = vault.list("");
     assertEquals(5, names.size());
     for (ObjectName name : names) {
@@ -71,7 +79,7 @@ class StoredContentsTest {
     var vault = new DirectoryVault(directory);
     var epoch = save(vault);
     var name = ObjectName.ofPoint(0, 5);
-    var point = new StoredContents().point(vault.read(name, 1 << 20));
+    var point = StoredContents.point(vault.read(name, 1 << 20));
     assertEquals(77, point.index());
     var all = new HashSet<>(point.objects());
     all.add(name);
@@ -80,11 +88,11 @@ class StoredContentsTest {
     byte[] large = new byte[100_000];
     random.nextBytes(large);
     var entry = JournalEntry.newBuilder().setIndex(78).setEntry(ByteString.copyFrom(large));
-    var range = new Journal.Range(0, 1, 77, 78);
-    var journal = Journal.add(vault, epoch, range, List.of(entry.build()), signer, random);
-    byte[] beginning = Arrays.copyOf(vault.read(journal, 1 << 20), Retention.BEGINNING_BYTES);
-    assertEquals(ObjectName.ofKey(epoch.id()), new StoredContents().keyOfJournal(beginning));
-    assertThrows(IOException.class, () -> new StoredContents().keyOfJournal(new byte[9]));
-    assertThrows(IOException.class, () -> new StoredContents().point(new byte[] {1, 2, 3}));
+    var range = new TestJournal.Range(0, 1, 77, 78);
+    var journal = TestJournal.add(vault, epoch, range, List.of(entry.build()), signer, random);
+    byte[] beginning = Arrays.copyOf(vault.read(journal, 1 << 20), StoredContents.BEGINNING_BYTES);
+    assertEquals(ObjectName.ofKey(epoch.id()), StoredContents.keyOfJournal(beginning));
+    assertThrows(IOException.class, () -> StoredContents.keyOfJournal(new byte[9]));
+    assertThrows(IOException.class, () -> StoredContents.point(new byte[] {1, 2, 3}));
   }
 }

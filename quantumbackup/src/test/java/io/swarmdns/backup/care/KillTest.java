@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.backup.archive.EpochKeys;
-import io.swarmdns.backup.archive.Journal;
 import io.swarmdns.backup.archive.Points;
+import io.swarmdns.backup.archive.TestJournal;
 import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.testkit.time.Poll;
@@ -48,8 +48,8 @@ class KillTest {
       long journal = Math.max(KilledWriter.ENTRIES * point, last(said, "journal "));
       newest = restorable(vault, point, journal, at);
       vault.forgetDrafts(Long.MAX_VALUE);
-      assertEquals(
-          List.of(), Scrub.run(vault, KilledWriter.SIGNER.keys(), Pace.NONE).damaged(), at);
+      var findings = new Inspector(vault, KilledWriter.SIGNER.keys(), Pace.NONE).readAll();
+      assertEquals(List.of(), findings.defective(), at);
     }
   }
 
@@ -124,7 +124,7 @@ class KillTest {
       }
     }
     long from = KilledWriter.ENTRIES * point;
-    long reached = Journal.read(vault, 0, from, alice.signer(), keys, _ -> {}, refused);
+    long reached = TestJournal.read(vault, from, alice, refused);
     assertTrue(reached >= journal, at + "; the journal was read up to index " + reached);
     assertEquals(List.of(), refused, at);
     return points.getLast().getSequence();

@@ -1,22 +1,22 @@
 package io.swarmdns.backup.care;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.backup.archive.ArchiveWriter;
 import io.swarmdns.backup.archive.Epoch;
 import io.swarmdns.backup.archive.EpochKeys;
-import io.swarmdns.backup.archive.Journal;
 import io.swarmdns.backup.archive.Points;
+import io.swarmdns.backup.archive.TestJournal;
 import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.Keeping;
 import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.backup.vault.PointDates;
+import io.swarmdns.backup.vault.TestRetention;
 import io.swarmdns.proto.JournalEntry;
+import io.swarmdns.proto.Lineage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +25,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,20 +65,36 @@ class VaultRepairTest {
   /// Saves a restore point and the journal entry that follows it.
   private void save(DirectoryVault vault, long sequence, long index, PointSigner by)
       throws IOException {
-    var epoch = Epoch.begin(vault, signer, List.of(alice.recipient()), random);
+    var epoch = Epoch.begin(vault, signer, List.of(alice.recipient()), List.of(), random);
     try (var writer = new ArchiveWriter(vault, epoch, random)) {
       writer.begin("stream");
       writer.write(new byte[1000]);
-      var state = new Points.State(0, sequence, ByteString.EMPTY, index, 1, sequence * 1000);
-      Points.add(vault, epoch, state, writer.finish(), by);
+      var state =
+          new Points.State(0, sequence, ByteString.EMPTY, index, 1, sequence * 1000, List.of(0));
+      Points.add(
+          vault, epoch, state, Lineage.getDefaultInstance(), PointDates.NONE, writer.finish(), by);
     }
     var entry = JournalEntry.newBuilder().setIndex(index + 1).build();
-    var range = new Journal.Range(0, 1, index, index + 1);
-    Journal.add(vault, epoch, range, List.of(entry), by, random);
+    var range = new TestJournal.Range(0, 1, index, index + 1);
+    TestJournal.add(vault, epoch, range, List.of(entry), by, random);
   }
 
-  private Completion completion(DirectoryVault vault, DirectoryVault... others) {
-    return new Completion(vault, List.of(others), signer.keys(), Pace.NONE);
+  private static VaultVerifier.Report verify(
+      DirectoryVault vault, PointSigner by, DirectoryVault... others) throws Exception {
+    var sources = new LinkedHashMap<String, DirectoryVault>();
+    for (var other : others) {
+      sources.put(other.directory().toString(), other);
+    }
+    var policy = Optional.of(TestRetention.at(NOW, KEEPING));
+    var task =
+        new VaultVerifier.Task(
+            Map.of(), _ -> true, policy, sources, Set.of(VaultVerifier.Step.READ_ALL));
+    return new VaultVerifier(vault, by.keys(), Pace.NONE).run(task);
+  }
+
+  /// Returns the number of restore points that the vault has fetched from the other vaults.
+  private long inherit(DirectoryVault vault, DirectoryVault... others) throws Exception {
+    return verify(vault, signer, others).stored().stream().filter(ObjectName::isPoint).count();
   }
 
   private void flip(DirectoryVault vault, ObjectName name) throws IOException {
@@ -95,7 +115,7 @@ class VaultRepairTest {
         assertEquals(1000, archive.openAll().readAllBytes().length);
       }
       long index = point.getIndex();
-      assertEquals(index + 1, Journal.read(vault, 0, index, signer.keys(), keys, _ -> {}, refused));
+      assertEquals(index + 1, TestJournal.read(vault, index, alice, refused));
       assertEquals(List.of(), refused);
     }
   }
@@ -104,59 +124,50 @@ class VaultRepairTest {
   void damagedObjectsAreDetectedAndRefetched() throws Exception {
     save(first, NOW, 10, signer);
     var second = vault("second");
-    assertEquals(1, completion(second, first).inherit(0, KEEPING, NOW));
+    assertEquals(1, inherit(second, first));
     var names = first.list("");
     assertEquals(5, names.size());
-    assertEquals(List.of(), Scrub.run(first, signer.keys(), Pace.NONE).damaged());
+    assertEquals(List.of(), verify(first, signer).damaged());
     for (ObjectName name : names) {
       flip(first, name);
-      var outcome = Scrub.run(first, signer.keys(), Pace.NONE);
+      var outcome = verify(first, signer, second);
       assertEquals(List.of(name), outcome.damaged());
       assertEquals(5, outcome.objects());
-      assertFalse(first.has(name));
-      assertEquals(List.of(), completion(first, second).mend(), name.text());
+      assertEquals(List.of(name), outcome.stored());
+      assertEquals(List.of(), outcome.losses(), name.text());
       assertCanBeRestored(first, 1);
     }
   }
 
   @Test
-  void nothingIsQuarantinedWithTheWrongSigner() throws Exception {
+  void nothingIsLostWithTheWrongSigner() throws Exception {
     save(first, NOW, 10, signer);
-    var wrong = new PointSigner(CLUSTER, new byte[] {8}).keys();
-    assertThrows(IOException.class, () -> Scrub.run(first, wrong, Pace.NONE));
+    var wrong = new PointSigner(CLUSTER, new byte[] {8});
+    assertEquals(List.of(), verify(first, wrong).stored());
     assertCanBeRestored(first, 1);
   }
 
   @Test
-  void theTimeOfAScrubIsRecordedOnlyIfItHasVerifiedAnObject() throws Exception {
-    assertEquals(0, Scrub.run(first, signer.keys(), Pace.NONE).objects());
-    assertEquals(Instant.EPOCH, Scrub.last(first));
-
-    save(first, NOW, 10, signer);
-    var _ = Scrub.run(first, signer.keys(), Pace.NONE);
-    assertNotEquals(Instant.EPOCH, Scrub.last(first));
-  }
-
-  @Test
-  void damagedDataIsQuarantinedBeforeAnySignedObjectHasArrived() throws Exception {
+  void damagedDataIsDetectedBeforeAnySignedObjectHasArrived() throws Exception {
     save(first, NOW, 10, signer);
     var data = first.list("objects/").getFirst();
     for (var name : first.list("")) {
       if (!name.equals(data)) {
-        first.putAside(name);
+        first.delete(name);
       }
     }
     flip(first, data);
-    assertEquals(List.of(data), Scrub.run(first, signer.keys(), Pace.NONE).damaged());
+    assertEquals(List.of(data), verify(first, signer).damaged());
   }
 
   @Test
-  void objectsMissingEverywhereAreReported() throws Exception {
+  void anObjectWithoutAnIntactCopyIsReported() throws Exception {
     save(first, NOW, 10, signer);
     var key = first.list("keys/").getFirst();
     flip(first, key);
-    first.putAside(key);
-    assertEquals(List.of(key), completion(first, vault("empty")).mend());
+    var report = verify(first, signer, vault("empty"));
+    assertEquals(List.of(key), report.damaged());
+    assertEquals(first.list("points/"), report.losses().stream().map(Loss::point).toList());
   }
 
   @Test
@@ -167,9 +178,9 @@ class VaultRepairTest {
     save(first, NOW - 3 * DAY + 60, 30, signer); // the last point of that day
     save(first, NOW - 2 * DAY, 40, signer);
     var second = vault("second");
-    assertEquals(3, completion(second, first).inherit(0, KEEPING, NOW));
+    assertEquals(3, inherit(second, first));
     assertCanBeRestored(second, 3);
-    assertEquals(0, completion(second, first).inherit(0, KEEPING, NOW));
+    assertEquals(0, inherit(second, first));
   }
 
   /// A copied forgery would be the last point of its day, so retention would delete the genuine
@@ -180,7 +191,7 @@ class VaultRepairTest {
     var evil = vault("evil");
     save(evil, NOW - 2 * DAY + 60, 20, new PointSigner(CLUSTER, new byte[] {8}));
     var second = vault("second");
-    assertEquals(1, completion(second, evil, first).inherit(0, KEEPING, NOW));
+    assertEquals(1, inherit(second, evil, first));
     assertCanBeRestored(second, 1);
   }
 
@@ -189,14 +200,14 @@ class VaultRepairTest {
   void twoDamagedVaultsYieldOneIntactVault() throws Exception {
     save(first, NOW, 10, signer);
     var second = vault("second");
-    completion(second, first).inherit(0, KEEPING, NOW);
+    inherit(second, first);
     var names = new ArrayList<>(first.list(""));
     for (int i = 0; i < names.size(); i++) {
       var damaged = i % 2 == 0 ? first : second;
       Files.delete(damaged.directory().resolve(names.get(i).text()));
     }
     var third = vault("third");
-    completion(third, first, second).inherit(0, KEEPING, NOW);
+    inherit(third, first, second);
     assertCanBeRestored(third, 1);
     assertEquals(new HashSet<>(names), new HashSet<>(third.list("")));
   }

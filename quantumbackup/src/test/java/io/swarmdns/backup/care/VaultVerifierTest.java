@@ -9,23 +9,24 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import io.swarmdns.backup.archive.ArchiveWriter;
 import io.swarmdns.backup.archive.Epoch;
-import io.swarmdns.backup.archive.Journal;
 import io.swarmdns.backup.archive.Points;
 import io.swarmdns.backup.archive.StoredContents;
+import io.swarmdns.backup.archive.TestJournal;
 import io.swarmdns.backup.care.VaultVerifier.Step;
 import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.backup.keys.Recipient;
-import io.swarmdns.backup.vault.BackupAges;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.Keeping;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.OwnVault;
-import io.swarmdns.backup.vault.RetentionPolicy;
+import io.swarmdns.backup.vault.PointDates;
 import io.swarmdns.backup.vault.Room;
+import io.swarmdns.backup.vault.TestRetention;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.backup.vault.VersionedStore;
 import io.swarmdns.proto.JournalEntry;
+import io.swarmdns.proto.Lineage;
 import io.swarmdns.testkit.fault.Faults;
 import io.swarmdns.testkit.fault.Faults.Operation;
 import io.swarmdns.testkit.fault.FaultyFileSystem;
@@ -88,18 +89,31 @@ class VaultVerifierTest {
 
   private ByteString save(PointSigner signer, ObjectName point, long index, ByteString previous)
       throws IOException {
-    var epoch = Epoch.begin(vault, signer, List.of(ALICE), RANDOM);
+    var epoch = Epoch.begin(vault, signer, List.of(ALICE), List.of(), RANDOM);
     for (long after = index; after < index + 2; after++) {
       var entry = JournalEntry.newBuilder().setIndex(after + 1).build();
-      Journal.add(
-          vault, epoch, new Journal.Range(0, 1, after, after + 1), List.of(entry), signer, RANDOM);
+      TestJournal.add(
+          vault,
+          epoch,
+          new TestJournal.Range(0, 1, after, after + 1),
+          List.of(entry),
+          signer,
+          RANDOM);
     }
     try (var writer = new ArchiveWriter(vault, epoch, RANDOM)) {
       writer.begin("stream");
       writer.write(new byte[1000]);
       var state =
-          new Points.State(0, point.sequence(), previous, index, 1, point.sequence() * 1000);
-      return Points.add(vault, epoch, state, writer.finish(), signer);
+          new Points.State(
+              0, point.sequence(), previous, index, 1, point.sequence() * 1000, List.of(0));
+      return Points.add(
+          vault,
+          epoch,
+          state,
+          Lineage.getDefaultInstance(),
+          PointDates.NONE,
+          writer.finish(),
+          signer);
     } finally {
       for (var name : vault.list("")) {
         Files.setLastModifiedTime(file(name), FileTime.from(Instant.ofEpochSecond(NOW - 3 * DAY)));
@@ -116,12 +130,11 @@ class VaultVerifierTest {
   }
 
   private List<ObjectName> objectsOf(ObjectName point) throws IOException {
-    return new StoredContents().point(copy.read(point, ObjectName.POINT_BYTES_MAX)).objects();
+    return StoredContents.point(copy.read(point, ObjectName.POINT_BYTES_MAX)).objects();
   }
 
   private VaultVerifier.Report run(Map<String, Vault> sources, Step... steps) throws Exception {
-    var policy =
-        new RetentionPolicy(new Keeping(KEPT, KEPT, KEPT, KEPT), BackupAges.byCalendar(NOW));
+    var policy = TestRetention.at(NOW, new Keeping(KEPT, KEPT, KEPT, KEPT));
     return verifier.run(
         new VaultVerifier.Task(
             Map.of(NEWEST, 16L), _ -> true, Optional.of(policy), sources, Set.of(steps)));
@@ -412,9 +425,10 @@ class VaultVerifierTest {
 
   @Test
   void theKeyOfADamagedSegmentIsKeptForItsRepair() throws Exception {
-    var epoch = Epoch.begin(vault, SIGNER, List.of(ALICE), RANDOM);
+    var epoch = Epoch.begin(vault, SIGNER, List.of(ALICE), List.of(), RANDOM);
     var entry = JournalEntry.newBuilder().setIndex(17).build();
-    Journal.add(vault, epoch, new Journal.Range(0, 1, 16, 17), List.of(entry), SIGNER, RANDOM);
+    TestJournal.add(
+        vault, epoch, new TestJournal.Range(0, 1, 16, 17), List.of(entry), SIGNER, RANDOM);
     var key = ObjectName.ofKey(epoch.id());
     Files.setLastModifiedTime(file(key), FileTime.from(Instant.ofEpochSecond(NOW - 3 * DAY)));
     Files.write(file(segment(16)), new byte[0]);
@@ -439,12 +453,17 @@ class VaultVerifierTest {
   @Test
   void aTruncatedObjectOfAnotherClusterIsReportedButNeitherReplacedNorDeleted() throws Exception {
     var scratch = new DirectoryVault(home.resolve("other"));
-    var epoch = Epoch.begin(scratch, OTHER, List.of(ALICE), RANDOM);
+    var epoch = Epoch.begin(scratch, OTHER, List.of(ALICE), List.of(), RANDOM);
     for (long after : List.of(10L, 15L)) {
       var entries = List.of(JournalEntry.newBuilder().setIndex(after + 1).build());
       var name =
-          Journal.add(
-              scratch, epoch, new Journal.Range(0, 1, after, after + 1), entries, OTHER, RANDOM);
+          TestJournal.add(
+              scratch,
+              epoch,
+              new TestJournal.Range(0, 1, after, after + 1),
+              entries,
+              OTHER,
+              RANDOM);
       Files.write(file(name), Arrays.copyOf(scratch.read(name, ObjectName.POINT_BYTES_MAX), 100));
       Files.setLastModifiedTime(file(name), FileTime.from(Instant.ofEpochSecond(NOW - 3 * DAY)));
     }

@@ -14,7 +14,9 @@ import io.swarmdns.backup.archive.Points;
 import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.backup.vault.DirectoryVault;
+import io.swarmdns.backup.vault.PointDates;
 import io.swarmdns.proto.FileHead;
+import io.swarmdns.proto.Lineage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -67,10 +69,17 @@ class FileArchiveTest {
 
   private int restore(Writing writing) throws Exception {
     var vault = new DirectoryVault(directory.resolve("vault"));
-    var epoch = Epoch.begin(vault, signer, List.of(alice.recipient()), random);
+    var epoch = Epoch.begin(vault, signer, List.of(alice.recipient()), List.of(), random);
     try (var writer = new ArchiveWriter(vault, epoch, random)) {
       writing.to(writer);
-      Points.add(vault, epoch, new Points.State(0, 1, CLUSTER, 1, 1, 1), writer.finish(), signer);
+      Points.add(
+          vault,
+          epoch,
+          new Points.State(0, 1, CLUSTER, 1, 1, 1, List.of(0)),
+          Lineage.getDefaultInstance(),
+          PointDates.NONE,
+          writer.finish(),
+          signer);
     }
     var point = Points.signedBy(signer.keys(), vault, new ArrayList<>()).getLast();
     try (ArchiveReader reader = Points.open(vault, point, EpochKeys.of(vault, alice))) {

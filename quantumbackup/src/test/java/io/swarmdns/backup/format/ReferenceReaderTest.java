@@ -6,13 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.protobuf.ByteString;
 import io.swarmdns.backup.archive.ArchiveWriter;
 import io.swarmdns.backup.archive.Epoch;
-import io.swarmdns.backup.archive.Journal;
 import io.swarmdns.backup.archive.Points;
+import io.swarmdns.backup.archive.TestJournal;
 import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.keys.IdentityFile;
 import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.backup.vault.DirectoryVault;
+import io.swarmdns.backup.vault.PointDates;
 import io.swarmdns.proto.JournalEntry;
+import io.swarmdns.proto.Lineage;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -43,14 +45,21 @@ class ReferenceReaderTest {
     new Random(1).nextBytes(large);
     byte[] small = "example.org.".getBytes(StandardCharsets.US_ASCII);
 
-    var epoch = Epoch.begin(vault, signer, List.of(alice.recipient()), random);
+    var epoch = Epoch.begin(vault, signer, List.of(alice.recipient()), List.of(), random);
     try (var writer = new ArchiveWriter(vault, epoch, random)) {
       writer.begin("large");
       writer.write(large);
       writer.begin("small");
       writer.write(small);
-      var state = new Points.State(3, 4711, ByteString.EMPTY, 10, 1, 1000);
-      Points.add(vault, epoch, state, writer.finish(), signer);
+      var state = new Points.State(3, 4711, ByteString.EMPTY, 10, 1, 1000, List.of(3));
+      Points.add(
+          vault,
+          epoch,
+          state,
+          Lineage.getDefaultInstance(),
+          PointDates.NONE,
+          writer.finish(),
+          signer);
     }
 
     String file = IdentityFile.write(alice, PASSPHRASE.toCharArray(), random);
@@ -67,12 +76,12 @@ class ReferenceReaderTest {
     var signer = new PointSigner(cluster, new byte[] {7});
     var alice = BackupIdentity.create(signer.keys(), random);
     var vault = new DirectoryVault(directory);
-    var epoch = Epoch.begin(vault, signer, List.of(alice.recipient()), random);
+    var epoch = Epoch.begin(vault, signer, List.of(alice.recipient()), List.of(), random);
     for (var range :
         List.of(
-            new Journal.Range(3, 1, 10, 12),
-            new Journal.Range(3, 2, 11, 14), // written by another leader
-            new Journal.Range(3, 2, 15, 16))) {
+            new TestJournal.Range(3, 1, 10, 12),
+            new TestJournal.Range(3, 2, 11, 14), // written by another leader
+            new TestJournal.Range(3, 2, 15, 16))) {
       var entries =
           LongStream.rangeClosed(range.after() + 1, range.last())
               .mapToObj(index ->
@@ -81,7 +90,7 @@ class ReferenceReaderTest {
                       .setEntry(ByteString.copyFromUtf8("entry " + index))
                       .build())
               .toList();
-      Journal.add(vault, epoch, range, entries, signer, random);
+      TestJournal.add(vault, epoch, range, entries, signer, random);
     }
 
     String file = IdentityFile.write(alice, PASSPHRASE.toCharArray(), random);

@@ -67,7 +67,7 @@ class SealedBytesTest {
   void anyRangeCanBeDecrypted(int length) throws IOException {
     byte[] plain = some(length);
     var opened = new SealedBytes(seal(plain, SMALL), SMALL, KEY, CONTEXT);
-    assertEquals(length, opened.size());
+    assertEquals(length, opened.readAll().length);
     for (int from = 0; from <= length; from += 7) {
       byte[] part = new byte[length - from];
       opened.read(from, part, 0, part.length);

@@ -3,13 +3,13 @@ package io.swarmdns.backup.vault;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.backup.vault.ObjectName.Span;
 import io.swarmdns.proto.HistoryPosition;
 import io.swarmdns.proto.Lineage;
+import io.swarmdns.testkit.time.AlwaysTrustedClock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -47,12 +47,21 @@ class RetentionTest {
 
   @Test
   void hourlyPointsOfTwoYearsAreKeptLessAndLessOften() {
-    var kept = Retention.kept(hourly(730), KEEPING, NOW);
+    var kept = kept(hourly(730), NOW);
     assertEquals(24, count(kept, 0, DAY));
     assertTrue(Math.abs(30 - count(kept, DAY, 30 * DAY)) <= 1);
     assertTrue(Math.abs(4 - count(kept, 30 * DAY, 60 * DAY)) <= 1);
     assertTrue(Math.abs(10 - count(kept, 60 * DAY, 365 * DAY)) <= 1);
     assertEquals(0, count(kept, 365 * DAY + HOUR, 730 * DAY));
+  }
+
+  private static Set<ObjectName> kept(List<ObjectName> points, long now) {
+    var undated =
+        points.stream()
+            .map(name ->
+                new RestorePoint(name, 0, Lineage.getDefaultInstance(), PointDates.NONE, List.of()))
+            .toList();
+    return TestRetention.at(now, KEEPING).select(undated);
   }
 
   private static long count(Set<ObjectName> kept, long from, long to) {
@@ -69,7 +78,7 @@ class RetentionTest {
     for (long hour = 0; hour < 24 * 90; hour++) {
       var points = new ArrayList<>(kept);
       points.add(ObjectName.ofPoint(0, NOW + hour * HOUR));
-      kept = Retention.kept(points, KEEPING, NOW + hour * HOUR);
+      kept = kept(points, NOW + hour * HOUR);
     }
     assertEquals(25 + 30 + 5 + 2, kept.size(), 2);
   }
@@ -77,8 +86,7 @@ class RetentionTest {
   @Test
   void theNewestOfEachGroupStaysHoweverOldItIs() {
     var old = ObjectName.ofPoint(3, NOW - 900 * DAY);
-    assertTrue(
-        Retention.kept(List.of(old, ObjectName.ofPoint(0, NOW)), KEEPING, NOW).contains(old));
+    assertTrue(kept(List.of(old, ObjectName.ofPoint(0, NOW)), NOW).contains(old));
   }
 
   @ParameterizedTest
@@ -87,7 +95,7 @@ class RetentionTest {
     var quiet = ObjectName.ofPoint(0, NOW - 900 * DAY);
     var successor = ObjectName.ofPoint(0, NOW - successorAgeDays * DAY);
 
-    assertEquals(isKept, Retention.kept(List.of(quiet, successor), KEEPING, NOW).contains(quiet));
+    assertEquals(isKept, kept(List.of(quiet, successor), NOW).contains(quiet));
   }
 
   @Test
@@ -106,9 +114,13 @@ class RetentionTest {
       DirectoryVault vault, long retentionSeconds, long calendarSeconds) throws IOException {
     return Retention.look(
             vault,
-            UnverifiedInventory.of(vault, new Lines()),
+            new PlainInventory(vault),
             new RetentionPolicy(
-                KEEPING, new BackupAges(retentionSeconds, calendarSeconds, (_, date) -> date)))
+                KEEPING,
+                new BackupAges(
+                    retentionSeconds * 1000,
+                    AlwaysTrustedClock.trustedAt(calendarSeconds * 1000),
+                    (_, date) -> date)))
         .expiredPoints();
   }
 
@@ -119,29 +131,6 @@ class RetentionTest {
     assertNotEquals(period, KEEPING.period(NOW, date, 5 * DAY), "a new point with an old date");
     assertNotEquals(
         period, KEEPING.period(date + 1, date + DAY, 4 * DAY), "numbers that only count");
-  }
-
-  /// A simplified object format. A restore point consists of its log index and the names of the
-  /// objects that it references, one per line. A journal segment contains the name of its key.
-  private static class Lines implements Contents {
-    @Override
-    public Point point(byte[] bytes) throws IOException {
-      var lines = text(bytes).lines().toList();
-      if (lines.isEmpty()) {
-        throw new IOException("the restore point is empty");
-      }
-      return new Point(
-          Long.parseLong(lines.getFirst()), lines.stream().skip(1).map(ObjectName::new).toList());
-    }
-
-    @Override
-    public ObjectName keyOfJournal(byte[] beginning) {
-      return new ObjectName(text(beginning));
-    }
-
-    private static String text(byte[] bytes) {
-      return new String(bytes, StandardCharsets.UTF_8);
-    }
   }
 
   private void put(DirectoryVault vault, ObjectName name, String text) throws IOException {
@@ -155,7 +144,13 @@ class RetentionTest {
   }
 
   private static int apply(DirectoryVault vault, long now) throws IOException {
-    return Retention.look(vault, KEEPING, new Lines(), now).apply();
+    return retention(vault, new PlainInventory(vault), now).apply();
+  }
+
+  /// The vault's clock, which dates its files, also shows the given time.
+  private static Retention retention(DirectoryVault vault, Inventory inventory, long now)
+      throws IOException {
+    return new Retention(vault, inventory, TestRetention.at(now, KEEPING), now);
   }
 
   @Test
@@ -170,10 +165,6 @@ class RetentionTest {
     assertEquals(1, apply(vault, NOW));
     assertFalse(vault.has(old));
     assertTrue(vault.has(needed) && vault.has(young) && vault.has(point));
-
-    put(vault, ObjectName.ofPoint(0, NOW - DAY), "");
-    assertThrows(IOException.class, () -> apply(vault, NOW + 5 * DAY));
-    assertTrue(vault.has(young));
   }
 
   /// A node that is killed leaves such drafts behind.
@@ -286,8 +277,8 @@ class RetentionTest {
   @CsvSource({"29, true", "31, false"})
   void aQuarantinedObjectIsKeptForThirtyDays(int ageDays, boolean isKept) throws IOException {
     var vault = new DirectoryVault(directory);
-    var damaged = object(vault, "damaged", NOW);
-    vault.putAside(damaged);
+    var damaged = ObjectName.ofPoint(0, NOW);
+    vault.quarantine().put(damaged, new byte[1]);
     long asideSeconds = vault.quarantine().modifiedSeconds(damaged);
 
     apply(vault, asideSeconds + ageDays * DAY);
@@ -308,18 +299,19 @@ class RetentionTest {
   }
 
   /// Each restore point starts a separate history, whose span ID is the point's log index.
-  private static final class Forks extends Lines {
-    @Override
-    public Lineage lineage(ObjectName name, byte[] bytes) throws IOException {
-      if (Lines.text(bytes).equals("damaged")) {
-        throw new IOException("the segment is damaged");
-      }
-      long index = name.isPoint() ? point(bytes).index() : 0;
-      var last = name.isPoint() ? position(index, index, name.sequence()) : name.position();
-      return Lineage.newBuilder()
-          .addSpans(Lineage.Span.newBuilder().setFirstIndex(1).setLast(last))
-          .build();
-    }
+  private static Inventory forks(DirectoryVault vault) throws IOException {
+    return new PlainInventory(
+        vault,
+        (name, text) -> {
+          if (text.equals("damaged")) {
+            throw new IOException("the segment is damaged");
+          }
+          long index = name.isPoint() ? Long.parseLong(text) : 0;
+          var last = name.isPoint() ? position(index, index, name.sequence()) : name.position();
+          return Lineage.newBuilder()
+              .addSpans(Lineage.Span.newBuilder().setFirstIndex(1).setLast(last))
+              .build();
+        });
   }
 
   private static HistoryPosition position(long span, long index, long seconds) {
@@ -342,7 +334,7 @@ class RetentionTest {
     put(vault, abandoned, "30");
     put(vault, journal, "");
 
-    var _ = Retention.look(vault, KEEPING, new Forks(), NOW).apply();
+    var _ = retention(vault, forks(vault), NOW).apply();
 
     assertTrue(vault.has(current));
     assertEquals(isKept, vault.has(abandoned));
@@ -357,14 +349,14 @@ class RetentionTest {
     put(vault, ObjectName.ofPoint(0, NOW), "20");
     put(vault, abandoned, "30");
 
-    var inventory = UnverifiedInventory.of(vault, new Forks());
+    var inventory = forks(vault);
     var retained =
         new RetainedBackups(
             inventory.points(),
             _ -> true,
             inventory.segments(),
             inventory,
-            new RetentionPolicy(KEEPING, BackupAges.byCalendar(NOW)),
+            TestRetention.at(NOW, KEEPING),
             NOW - lockDays * DAY);
 
     assertEquals(isKept, retained.points().contains(abandoned));
@@ -379,7 +371,7 @@ class RetentionTest {
     put(vault, part, "intact");
     put(vault, ObjectName.ofJournal(0, 1, 30, position(30, 32, NOW + 2)), merged);
 
-    var _ = Retention.look(vault, KEEPING, new Forks(), NOW + 2).apply();
+    var _ = retention(vault, forks(vault), NOW + 2).apply();
 
     assertEquals(isPartKept, vault.has(part));
   }
@@ -389,7 +381,7 @@ class RetentionTest {
     var vault = new DirectoryVault(directory);
     put(vault, ObjectName.ofPoint(0, NOW), "30");
 
-    var retention = Retention.look(vault, KEEPING, new Lines(), NOW);
+    var retention = retention(vault, new PlainInventory(vault), NOW);
 
     assertTrue(retention.needs(ObjectName.ofJournal(0, 1, 30, 31)));
     assertFalse(retention.needs(ObjectName.ofJournal(0, 1, 20, 21)));

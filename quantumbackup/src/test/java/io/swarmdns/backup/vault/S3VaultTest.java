@@ -168,8 +168,6 @@ class S3VaultTest {
   void oldObjectsCanBeDeleted(Store store) throws IOException {
     var vault = vault(store, "old");
     vault.put(POINT, new byte[] {1, 2, 3});
-    assertArrayEquals(new byte[] {1, 2}, vault.readPrefix(POINT, 2));
-    assertArrayEquals(new byte[] {1, 2, 3}, vault.readPrefix(POINT, 1024));
     assertTrue(vault.modifiedSeconds(POINT) > 0);
     vault.tryDelete(POINT);
     assertFalse(vault.has(POINT));

@@ -15,6 +15,7 @@ import io.swarmdns.backup.archive.Points;
 import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.backup.vault.VersionedStore.Permission;
+import io.swarmdns.proto.Lineage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
@@ -58,7 +59,6 @@ class S3VersionsTest {
         assertEquals(List.of(POINT), opened.list("points/"));
         assertTrue(opened.has(POINT));
         assertArrayEquals(BYTES, opened.read(POINT, 3));
-        assertArrayEquals(new byte[] {1}, opened.readPrefix(POINT, 1));
         assertEquals(store.nowSeconds(), opened.modifiedSeconds(POINT));
       }
       assertThrows(NoSuchFileException.class, () -> vault.read(ObjectName.ofPoint(3, 2), 3));
@@ -104,12 +104,19 @@ class S3VersionsTest {
     var signer = new PointSigner(ByteString.copyFromUtf8("sixteen bytes..."), new byte[] {7});
     var alice = BackupIdentity.create(signer.keys(), random);
     var local = new DirectoryVault(directory.resolve("local"));
-    var epoch = Epoch.begin(local, signer, List.of(alice.recipient()), random);
+    var epoch = Epoch.begin(local, signer, List.of(alice.recipient()), List.of(), random);
     try (var archive = new ArchiveWriter(local, epoch, random)) {
       archive.begin("zones");
       archive.write(BYTES);
-      var state = new Points.State(0, 5, ByteString.EMPTY, 10, 1, 99);
-      Points.add(local, epoch, state, archive.finish(), signer);
+      var state = new Points.State(0, 5, ByteString.EMPTY, 10, 1, 99, List.of(0));
+      Points.add(
+          local,
+          epoch,
+          state,
+          Lineage.getDefaultInstance(),
+          PointDates.NONE,
+          archive.finish(),
+          signer);
     }
     try (var store = new VersionedStore(directory)) {
       var vault = store.place().open();
@@ -164,22 +171,6 @@ class S3VersionsTest {
     assertThrows(IOException.class, vault::lockSeconds);
   }
 
-  /// A simplified object format. A restore point consists of its log index and the names of the
-  /// objects that it references, one per line.
-  private static final class Lines implements Contents {
-    @Override
-    public Point point(byte[] bytes) {
-      var lines = new String(bytes, StandardCharsets.UTF_8).lines().toList();
-      return new Point(
-          Long.parseLong(lines.getFirst()), lines.stream().skip(1).map(ObjectName::new).toList());
-    }
-
-    @Override
-    public ObjectName keyOfJournal(byte[] beginning) {
-      throw new IllegalStateException("these tests write no journal");
-    }
-  }
-
   /// Saves a restore point and the key that it references.
   private static ObjectName save(S3Vault vault, long seconds) throws IOException {
     var key = new ObjectName(String.format("keys/%032d", seconds));
@@ -189,8 +180,10 @@ class S3VersionsTest {
     return point;
   }
 
+  /// The store cannot send its simulated time in the Date header.
   private static void retain(S3Vault vault, VersionedStore store) throws IOException {
-    var _ = Retention.look(vault, KEEPING, new Lines(), store.nowSeconds()).apply();
+    long now = store.nowSeconds();
+    var _ = new Retention(vault, new PlainInventory(vault), TestRetention.at(now, KEEPING), now).apply();
   }
 
   @Test

@@ -24,7 +24,8 @@ class VaultPlaceTest {
             Optional.of(URI.create("https://store.example:9000")),
             "eu-1",
             Optional.of(Path.of("/etc/swarmdns/s3.credentials")),
-            30);
+            30,
+            Optional.empty());
     assertEquals(expected, place.in(Path.of("/etc/swarmdns")));
     assertEquals("s3://backups/dns/a/", place.toString());
   }

@@ -163,7 +163,7 @@ public record DelegationHandler(AdminContext context) {
           "the field 'planned_rrsets' allows only the types NS, DS, A and AAAA");
     }
     try {
-      ZoneBranch.requireWellFormed(child.origin(), ZoneMessages.changes(rrsets));
+      ZoneBranch.requireWellFormed(child, ZoneMessages.changes(rrsets));
     } catch (IllegalArgumentException e) {
       throw Arguments.invalid("the field 'planned_rrsets' is invalid: " + e.getMessage());
     }

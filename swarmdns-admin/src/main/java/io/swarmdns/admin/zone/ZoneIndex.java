@@ -2,7 +2,7 @@ package io.swarmdns.admin.zone;
 
 import io.swarmdns.zone.name.SortKey;
 import io.swarmdns.zone.name.ZoneId;
-import io.swarmdns.zone.store.ZoneChangeListener;
+import io.swarmdns.zone.store.ZoneListener;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.Arrays;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// A sorted index of the zones in a store, together with the total record count. Every change
 /// updates the index, so the cost of listing one page of zones does not depend on the total number
 /// of zones. Thread-safe.
-public final class ZoneIndex implements ZoneChangeListener {
+public final class ZoneIndex implements ZoneListener {
   private final ConcurrentNavigableMap<Key, ZoneId> zones = new ConcurrentSkipListMap<>();
   private final AtomicLong records = new AtomicLong();
 

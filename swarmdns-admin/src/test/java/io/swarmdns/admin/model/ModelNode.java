@@ -49,6 +49,7 @@ import io.swarmdns.zone.answer.QueryCounters;
 import io.swarmdns.zone.answer.QueryTap;
 import io.swarmdns.zone.answer.Responder;
 import io.swarmdns.zone.answer.ResponderSettings;
+import io.swarmdns.zone.store.ZoneVersion;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -166,7 +167,8 @@ final class ModelNode implements HealthView, AutoCloseable {
             (zone, from, to) ->
                 group(context.clusterSettings().placedZone(zone).getGroup())
                     .state
-                    .changesBetween(zone, from, to));
+                    .changesBetween(zone, from, to),
+            ZoneVersion::expireSeconds);
     return new DnsRequestHandler(
         context.served(),
         context::clusterSettings,
@@ -193,7 +195,8 @@ final class ModelNode implements HealthView, AutoCloseable {
         responder
             .answer(
                 query.toWire(),
-                new ClientAddress(Batch.Transport.TCP, 0, client.address, 1053),
+                new ClientAddress(
+                    Batch.Transport.TCP, 0, client.address, 1053, "", 0, 0, Optional.empty()),
                 Optional.empty())
             .orElseThrow());
   }

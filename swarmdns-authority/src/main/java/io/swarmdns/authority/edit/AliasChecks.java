@@ -36,8 +36,8 @@ record AliasChecks(GroupContents state, EditRequest request, Proposal proposal) 
         || request.source() instanceof EditSource.File)) {
       return Optional.empty();
     }
-    return proposal.resultsInViews().stream()
-        .filter(result -> mayWriteAlias(result.value()))
+    return proposal.results().stream()
+        .filter(result -> mayWriteAlias(result))
         .flatMap(result -> rejection(result.zone()).stream())
         .findFirst();
   }
@@ -138,7 +138,7 @@ record AliasChecks(GroupContents state, EditRequest request, Proposal proposal) 
 
   /// Whether a zone exists after the edit, on any node.
   private boolean exists(ZoneId id) {
-    if (proposal.resultsInViews().stream().anyMatch(result -> result.zone().equals(id))) {
+    if (proposal.results().stream().anyMatch(result -> result.zone().equals(id))) {
       return proposal.version(id) != null;
     }
     return state.existsInAnyGroup(id);

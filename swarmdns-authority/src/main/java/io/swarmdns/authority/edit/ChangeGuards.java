@@ -19,7 +19,6 @@ import io.swarmdns.proto.GuardEvent;
 import io.swarmdns.proto.GuardRefusal;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.name.ZoneId;
-import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.Proposal;
 import io.swarmdns.zone.store.ZoneResult;
@@ -94,7 +93,7 @@ final class ChangeGuards {
   }
 
   private Decision judge(EditRequest request, Proposal proposal, Round round) {
-    for (var result : proposal.resultsInViews()) {
+    for (var result : proposal.results()) {
       var protection =
           guardedZone(request, result)
               .map(zone -> Protection.of(state.clusterSettings(), zone))
@@ -120,8 +119,8 @@ final class ChangeGuards {
     return round.decide();
   }
 
-  private Optional<ZoneId> guardedZone(EditRequest request, InView<ZoneResult> result) {
-    if (result.value() instanceof ZoneResult.Replaced created && created.predecessor() == null) {
+  private Optional<ZoneId> guardedZone(EditRequest request, ZoneResult result) {
+    if (result instanceof ZoneResult.Replaced created && created.predecessor() == null) {
       proposed.remove(result.zone());
       return new GuardedZones(state, request.scope()).parent(created.version());
     }
@@ -165,13 +164,13 @@ final class ChangeGuards {
     }
 
     void add(
-        InView<ZoneResult> result,
+        ZoneResult result,
         Protection protection,
         RecentDeletions earlier,
         @Nullable ZoneVersion before,
         @Nullable ZoneVersion after) {
       var zone = result.zone();
-      var changes = result.value() instanceof ZoneResult.Edited edited ? edited.changes() : null;
+      var changes = result instanceof ZoneResult.Edited edited ? edited.changes() : null;
       if (changes != null
           && ImpactAnalysis.isHarmless(
               protection,

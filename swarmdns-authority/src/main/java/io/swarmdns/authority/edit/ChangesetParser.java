@@ -22,7 +22,6 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.AutomaticPtrs;
 import io.swarmdns.zone.store.Derivation;
-import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.OverlayBuilder;
 import io.swarmdns.zone.store.Placeholders;
 import io.swarmdns.zone.store.Precondition;
@@ -183,15 +182,13 @@ public final class ChangesetParser {
   /// except that the TSIG record has been removed.
   private static EditRequest update(SubmitRequest request) throws ChangesetRefused {
     try {
-      var update = UpdateMessage.of(request.getUpdate().toByteArray());
       // The message names only the origin, and the receiving node has selected the view.
-      var id =
-          zoneId(request.getChangeset().getZones(0).getOrigin()).withOrigin(update.zone().origin());
+      var view = zoneId(request.getChangeset().getZones(0).getOrigin()).view();
+      var update = UpdateMessage.of(request.getUpdate().toByteArray(), view);
       var fenceIndex =
           request.hasFenceIndex() ? OptionalLong.of(request.getFenceIndex()) : OptionalLong.empty();
-      var zone = new ZoneEditRequest.DnsUpdate(id, update.operations(), fenceIndex);
-      return request(
-          request, ZoneScope.of(request), InView.all(id, update.prerequisites()), List.of(zone));
+      var zone = new ZoneEditRequest.DnsUpdate(update.zone(), update.operations(), fenceIndex);
+      return request(request, ZoneScope.of(request), update.prerequisites(), List.of(zone));
     } catch (UpdateRefused e) {
       throw malformed("", String.valueOf(e.getMessage()));
     }
@@ -223,7 +220,7 @@ public final class ChangesetParser {
     var preconditions = preconditions(request.getChangeset());
     var dynamic = new HashSet<UpdatedRRsets.Key>();
     for (var change : changes) {
-      preconditions.add(new InView<>(id, isUnchanged(id.origin(), change)));
+      preconditions.add(isUnchanged(id, change));
       if (change.byUpdate()) {
         dynamic.add(new UpdatedRRsets.Key(change.owner(), change.type()));
       }
@@ -234,12 +231,12 @@ public final class ChangesetParser {
     return request(request, ZoneScope.of(request), preconditions, List.of(zone));
   }
 
-  private static Precondition isUnchanged(DomainName origin, RRsetChange change) {
+  private static Precondition isUnchanged(ZoneId zone, RRsetChange change) {
     var before = change.before();
     return before == null
-        ? new Precondition.RRsetAbsent(origin, change.owner(), change.type())
+        ? new Precondition.RRsetAbsent(zone, change.owner(), change.type())
         : new Precondition.RRsetEquals(
-            origin, change.owner(), change.type(), before.ttlSeconds(), before.records());
+            zone, change.owner(), change.type(), before.ttlSeconds(), before.records());
   }
 
   private static EditRequest signing(SubmitRequest request) throws ChangesetRefused {
@@ -256,7 +253,7 @@ public final class ChangesetParser {
   private static EditRequest request(
       SubmitRequest request,
       ZoneScope scope,
-      List<InView<Precondition>> preconditions,
+      List<Precondition> preconditions,
       List<ZoneEditRequest> zones)
       throws ChangesetRefused {
     var changeset = request.getChangeset();

@@ -86,8 +86,7 @@ final class EditPreparer {
           switch (proposedVersions.propose(changes, preconditions)) {
             case null -> new Deposed();
             case Refusal refusal ->
-                new Invalid(
-                    new EditOutcome.Rejected(ZoneMessages.refused(refusal, request.zoneIds())));
+                new Invalid(new EditOutcome.Rejected(ZoneMessages.refused(refusal)));
             case Proposal proposal -> encode(request, proposal, evidence);
           };
       return result;
@@ -137,8 +136,8 @@ final class EditPreparer {
 
   /// The log is the only place for this warning if the edit is an UPDATE or comes from a job.
   private static void logRemovedZonemd(Proposal proposal) {
-    for (var result : proposal.resultsInViews()) {
-      if (result.value() instanceof ZoneResult.Edited edited) {
+    for (var result : proposal.results()) {
+      if (result instanceof ZoneResult.Edited edited) {
         var zone = Objects.requireNonNull(proposal.version(result.zone()));
         UnsignedZonemd.removalWarning(zone, edited.changes()).ifPresent(LOG::warn);
       }

@@ -6,7 +6,6 @@ import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.raft.log.ReplicatedLog;
-import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.Proposal;
 import io.swarmdns.zone.store.Proposed;
 import io.swarmdns.zone.store.Refusal;
@@ -98,7 +97,7 @@ public record EditPreview(
   }
 
   /// Releases the request if it is rejected.
-  private List<InView<ZoneChange>> translate(EditRequest request) throws ChangesetRefused {
+  private List<ZoneChange> translate(EditRequest request) throws ChangesetRefused {
     try {
       return new RequestTranslator(state).translate(request);
     } catch (ChangesetRefused | RuntimeException e) {
@@ -115,7 +114,7 @@ public record EditPreview(
     Function<Proposed, Optional<Refused>> checked =
         proposed ->
             switch (proposed) {
-              case Refusal refusal -> Optional.of(ZoneMessages.refused(refusal, request.zoneIds()));
+              case Refusal refusal -> Optional.of(ZoneMessages.refused(refusal));
               case Proposal proposal -> {
                 var refused = rejection(request, proposal);
                 if (refused.isEmpty()) {
@@ -124,14 +123,14 @@ public record EditPreview(
                 yield refused;
               }
             };
-    return store.previewWithOverlays(changes, preconditions, checked);
+    return store.preview(changes, preconditions, checked);
   }
 
   /// The store rejects unsigned content for a signed zone, but the leader would sign that content.
-  private InView<ZoneChange> allowingUnsigned(InView<ZoneChange> change) {
-    return change.value() instanceof ZoneChange.Succeed(var version)
+  private ZoneChange allowingUnsigned(ZoneChange change) {
+    return change instanceof ZoneChange.Succeed(var version)
             && state.isSignedHere(version.keyOwner())
-        ? new InView<>(change.zone(), new ZoneChange.Restore(version))
+        ? new ZoneChange.Restore(version)
         : change;
   }
 

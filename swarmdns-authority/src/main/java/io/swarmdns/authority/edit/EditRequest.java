@@ -2,15 +2,12 @@ package io.swarmdns.authority.edit;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.guard.GuardedAuthor;
-import io.swarmdns.zone.name.ZoneId;
-import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.Precondition;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 
 /// One atomic edit of one or more zones, in the parsed form that the [Editor] accepts.
 ///
@@ -29,7 +26,7 @@ public record EditRequest(
     String comment,
     EditSource source,
     GuardedAuthor guarded,
-    List<InView<Precondition>> preconditions,
+    List<Precondition> preconditions,
     List<ZoneEditRequest> zones) {
   /// The length of a request ID.
   public static final int REQUEST_ID_BYTES = 16;
@@ -94,13 +91,6 @@ public record EditRequest(
         guarded,
         preconditions,
         changed);
-  }
-
-  /// Returns the zones that the request changes or has preconditions for.
-  List<ZoneId> zoneIds() {
-    return Stream.concat(
-            zones.stream().map(ZoneEditRequest::zone), preconditions.stream().map(InView::zone))
-        .toList();
   }
 
   /// Acquires a further reference to each zone version.

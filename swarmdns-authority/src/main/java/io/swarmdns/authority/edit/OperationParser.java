@@ -16,7 +16,6 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.AutomaticPtrs;
 import io.swarmdns.zone.store.EditOperation;
-import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.OverlayRules;
 import io.swarmdns.zone.store.Precondition;
@@ -49,40 +48,39 @@ record OperationParser(ZoneId zone) {
     return parseName(text, DomainName.ROOT, "");
   }
 
-  static List<InView<Precondition>> preconditions(Changeset changeset) throws ChangesetRefused {
-    var preconditions = new ArrayList<InView<Precondition>>(changeset.getPreconditionsCount());
+  static List<Precondition> preconditions(Changeset changeset) throws ChangesetRefused {
+    var preconditions = new ArrayList<Precondition>(changeset.getPreconditionsCount());
     for (var message : changeset.getPreconditionsList()) {
       var zone = zoneId(message.getOrigin());
-      preconditions.add(new InView<>(zone, new OperationParser(zone).precondition(message)));
+      preconditions.add(new OperationParser(zone).precondition(message));
     }
     return preconditions;
   }
 
   private Precondition precondition(io.swarmdns.proto.Precondition message)
       throws ChangesetRefused {
-    var origin = zone.origin();
     return switch (message.getConditionCase()) {
-      case SERIAL_IS -> new Precondition.SerialIs(origin, message.getSerialIs());
+      case SERIAL_IS -> new Precondition.SerialIs(zone, message.getSerialIs());
       case ZONE_EXISTS ->
           message.getZoneExists()
-              ? new Precondition.ZoneExists(origin)
-              : new Precondition.ZoneAbsent(origin);
+              ? new Precondition.ZoneExists(zone)
+              : new Precondition.ZoneAbsent(zone);
       case RRSET_EXISTS ->
           new Precondition.RRsetExists(
-              origin, name(message.getRrsetExists().getOwner()), type(message.getRrsetExists()));
+              zone, name(message.getRrsetExists().getOwner()), type(message.getRrsetExists()));
       case RRSET_ABSENT ->
           new Precondition.RRsetAbsent(
-              origin, name(message.getRrsetAbsent().getOwner()), type(message.getRrsetAbsent()));
+              zone, name(message.getRrsetAbsent().getOwner()), type(message.getRrsetAbsent()));
       case RRSET_EQUALS -> {
         var rrset = message.getRrsetEquals();
         int type = type(rrset.getType(), zone);
         var owner = name(rrset.getOwner());
         int ttl =
             rrset.hasTtlSeconds() ? ttl(rrset.getTtlSeconds()) : Precondition.RRsetEquals.ANY_TTL;
-        yield new Precondition.RRsetEquals(origin, owner, type, ttl, records(rrset, type, true));
+        yield new Precondition.RRsetEquals(zone, owner, type, ttl, records(rrset, type, true));
       }
-      case NAME_EXISTS -> new Precondition.NameExists(origin, name(message.getNameExists()));
-      case NAME_ABSENT -> new Precondition.NameAbsent(origin, name(message.getNameAbsent()));
+      case NAME_EXISTS -> new Precondition.NameExists(zone, name(message.getNameExists()));
+      case NAME_ABSENT -> new Precondition.NameAbsent(zone, name(message.getNameAbsent()));
       case CONDITION_NOT_SET ->
           throw malformed(message.getOrigin(), "a precondition in the request is empty");
     };

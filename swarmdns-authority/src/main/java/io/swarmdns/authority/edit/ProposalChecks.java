@@ -30,8 +30,8 @@ record ProposalChecks(GroupState state, int bodyBytesMax) {
     if (source != Source.CLIENT && source != Source.ZONE_FILE) {
       return Optional.empty();
     }
-    for (var result : proposal.resultsInViews()) {
-      if (!(result.value() instanceof ZoneResult.Edited edited)) {
+    for (var result : proposal.results()) {
+      if (!(result instanceof ZoneResult.Edited edited)) {
         continue;
       }
       var managed = new ManagedRRsets(state.clusterSettings(), result.zone());

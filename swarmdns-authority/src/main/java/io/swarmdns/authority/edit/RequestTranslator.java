@@ -22,7 +22,6 @@ import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.store.EditOperation;
-import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.NoteRule;
 import io.swarmdns.zone.store.OwnerLookup;
@@ -60,25 +59,24 @@ record RequestTranslator(GroupContents state, EditPolicy policy) {
   ///
   /// @throws ChangesetRefused if the edit is not permitted, or needs zone history that is no longer
   ///   kept
-  List<InView<ZoneChange>> translate(EditRequest request) throws ChangesetRefused {
-    var changes = new ArrayList<InView<ZoneChange>>();
+  List<ZoneChange> translate(EditRequest request) throws ChangesetRefused {
+    var changes = new ArrayList<ZoneChange>();
     for (var edit : request.zones()) {
       policy.check(request, edit);
-      changes.add(new InView<>(edit.zone(), change(request, edit)));
+      changes.add(change(request, edit));
     }
     return changes;
   }
 
   private ZoneChange change(EditRequest request, ZoneEditRequest edit) throws ChangesetRefused {
     var zone = edit.zone();
-    var origin = zone.origin();
     return switch (edit) {
       case ZoneEditRequest.Incremental incremental -> authored(request, incremental);
       case ZoneEditRequest.DnsUpdate(var _, var operations, _) ->
-          new ZoneChange.Dynamic(origin, operations);
+          new ZoneChange.Dynamic(zone, operations);
       case ZoneEditRequest.Difference(var _, var difference, boolean hasOverrides, _) ->
           new ZoneChange.Update(
-              origin,
+              zone,
               withSteering(request, edit, operations(adjustSerial(request, zone, difference))),
               policy.isReadOnly(zone)
                   ? ZoneChange.Unsigning.NOT_OURS
@@ -92,13 +90,12 @@ record RequestTranslator(GroupContents state, EditPolicy policy) {
         yield fullZoneChange(whole);
       }
       case ZoneEditRequest.Signing(var _, var names, boolean full) ->
-          new ZoneChange.Sign(origin, names, full);
+          new ZoneChange.Sign(zone, names, full);
       case ZoneEditRequest.Privacy(var _, boolean isPrivate) ->
-          new ZoneChange.Privacy(origin, isPrivate);
+          new ZoneChange.Privacy(zone, isPrivate);
       case ZoneEditRequest.Fields(var _, var fields) ->
-          new ZoneChange.Authored(
-              origin, withSteering(request, edit, fieldOperations(zone, fields)));
-      case ZoneEditRequest.Removal _ -> new ZoneChange.Remove(origin);
+          new ZoneChange.Authored(zone, withSteering(request, edit, fieldOperations(zone, fields)));
+      case ZoneEditRequest.Removal _ -> new ZoneChange.Remove(zone);
       case ZoneEditRequest.Undo undo -> {
         var change = new ChangeSelector(state, request, zone).select(undo);
         yield reversal(request, edit, new ChangeUndo(state, zone).inverseOf(change));
@@ -122,8 +119,7 @@ record RequestTranslator(GroupContents state, EditPolicy policy) {
         edit.renames().isEmpty()
             ? edit.operations()
             : withMovedNotes(edit.zone(), edit.operations(), edit.renames());
-    var authored =
-        new ZoneChange.Authored(edit.zone().origin(), withSteering(request, edit, operations));
+    var authored = new ZoneChange.Authored(edit.zone(), withSteering(request, edit, operations));
     var dynamic = (isByAcmeClient(request) ? edit.asDynamic() : edit).dynamic();
     var marks = new HashMap<UpdatedRRsets.Key, Boolean>();
     dynamic.forEach(key -> marks.put(key, true));
@@ -136,8 +132,7 @@ record RequestTranslator(GroupContents state, EditPolicy policy) {
     try (var zone = state.lease(edit.zone()).orElse(null)) {
       var notes = zone == null ? ZoneNotes.NONE : zone.get().notes();
       var operations = operations(TimedNotes.rewound(reversal.changes(), notes));
-      var update =
-          new ZoneChange.Update(edit.zone().origin(), withSteering(request, edit, operations));
+      var update = new ZoneChange.Update(edit.zone(), withSteering(request, edit, operations));
       return new ZoneChange.KeepingDynamic(update, reversal.marks());
     }
   }
@@ -251,15 +246,12 @@ record RequestTranslator(GroupContents state, EditPolicy policy) {
   /// Returns the request's preconditions. If a precondition requires a certain serial, and
   /// re-signing is the only change since that serial, the precondition is rewritten to require the
   /// current serial.
-  List<InView<Precondition>> preconditions(EditRequest request) {
+  List<Precondition> preconditions(EditRequest request) {
     return request.preconditions().stream()
         .map(each ->
-            each.value() instanceof Precondition.SerialIs(var origin, int serial)
+            each instanceof Precondition.SerialIs(var zone, int serial)
                     && survivesResigning(request, each)
-                ? new InView<Precondition>(
-                    each.zone(),
-                    new Precondition.SerialIs(
-                        origin, equivalentSerial(request, each.zone(), serial)))
+                ? new Precondition.SerialIs(zone, equivalentSerial(request, zone, serial))
                 : each)
         .toList();
   }
@@ -267,8 +259,8 @@ record RequestTranslator(GroupContents state, EditPolicy policy) {
   /// Whether the precondition is a serial check that should still hold after the zone was
   /// re-signed. Always false for a request that replaces the whole zone, because the serial in the
   /// new zone is already signed and cannot be raised. The sender must then build the zone again.
-  private boolean survivesResigning(EditRequest request, InView<Precondition> precondition) {
-    return precondition.value() instanceof Precondition.SerialIs
+  private boolean survivesResigning(EditRequest request, Precondition precondition) {
+    return precondition instanceof Precondition.SerialIs
         && (AutomaticChanges.occurIn(state, precondition.zone())
             || tolerantDifference(request).isPresent())
         && request.zones().stream().noneMatch(ZoneEditRequest.FullZone.class::isInstance);
@@ -405,15 +397,15 @@ record RequestTranslator(GroupContents state, EditPolicy policy) {
             .setSource(request.source().recorded())
             .setDynamic(isDynamicUpdate(request));
     var derived = proposal.derivedZones();
-    for (var result : proposal.resultsInViews()) {
+    for (var result : proposal.results()) {
       var message = ZoneMessages.message(result).setDerived(derived.contains(result.zone()));
       if (state.isFromFile(result.zone())) {
         message.clearBefore(); // the zone is not in the replicated log yet
       }
-      if (result.value() instanceof ZoneResult.Edited edited) {
+      if (result instanceof ZoneResult.Edited edited) {
         addFormerMarks(message, edited.changes(), proposal.updatedBefore(result.zone()));
       }
-      if (result.value() instanceof ZoneResult.Replaced replaced) {
+      if (result instanceof ZoneResult.Replaced replaced) {
         var whole = findFullZone(request, result.zone());
         whole.ifPresent(asked -> message.addAllHistory(asked.history()));
         var upload = whole.map(ZoneEditRequest.FullZone::upload).orElse(ByteString.EMPTY);
@@ -427,7 +419,7 @@ record RequestTranslator(GroupContents state, EditPolicy policy) {
     }
     if (state.clusterSettings().supports(Feature.DRIVEN_MOVES)) {
       var changed =
-          proposal.resultsInViews().stream().map(InView::zone).collect(Collectors.toSet());
+          proposal.results().stream().map(ZoneResult::zone).collect(Collectors.toSet());
       for (var edit : request.zones()) {
         if (!changed.contains(edit.zone())) {
           finished.addUnchangedZones(edit.zone().toString());

@@ -68,10 +68,6 @@ public sealed interface ZoneEditRequest {
   /// @param fenceIndex present if several holders may submit the update; see [LateCopies]
   record DnsUpdate(ZoneId zone, List<EditOperation> operations, OptionalLong fenceIndex)
       implements ZoneEditRequest {
-    public DnsUpdate(ZoneId zone, List<EditOperation> operations) {
-      this(zone, operations, OptionalLong.empty());
-    }
-
     public DnsUpdate {
       operations = List.copyOf(operations);
     }
@@ -150,9 +146,5 @@ public sealed interface ZoneEditRequest {
   ///
   /// @param serial empty for the last change
   /// @param changeId the request ID that the change must have; may be empty
-  record Undo(ZoneId zone, OptionalInt serial, ByteString changeId) implements ZoneEditRequest {
-    public Undo(ZoneId zone, int serial) {
-      this(zone, OptionalInt.of(serial), ByteString.EMPTY);
-    }
-  }
+  record Undo(ZoneId zone, OptionalInt serial, ByteString changeId) implements ZoneEditRequest {}
 }

@@ -14,7 +14,6 @@ import io.swarmdns.proto.SettingKey;
 import io.swarmdns.system.TaskMonitor;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
-import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.time.Duration;
@@ -37,6 +36,9 @@ public final class InheritedSerialJob implements GroupEvents.Listener {
   /// The store reports a deletion before the state knows the last serial, so these zones wait for
   /// the end of the log entry.
   private final Queue<ZoneId> removed = new ConcurrentLinkedQueue<>();
+
+  /// The last serial of a deleted zone.
+  private record DeletedSerial(ZoneId zone, int serial) {}
 
   /// @param announce receives each inherited zone whose serial stays the same
   public InheritedSerialJob(JobContext context, Consumer<ChangedZone> announce) {
@@ -95,7 +97,7 @@ public final class InheritedSerialJob implements GroupEvents.Listener {
     }
   }
 
-  private Stream<InView<Integer>> deletedSerials(DomainName origin) {
+  private Stream<DeletedSerial> deletedSerials(DomainName origin) {
     return context.cluster().views().stream()
         .map(view -> new ZoneId(origin, view.getName()))
         .flatMap(id ->
@@ -103,7 +105,7 @@ public final class InheritedSerialJob implements GroupEvents.Listener {
                 .rootGroup()
                 .state()
                 .deletedSerial(id)
-                .map(serial -> new InView<>(id, serial))
+                .map(serial -> new DeletedSerial(id, serial))
                 .stream());
   }
 
@@ -131,7 +133,7 @@ public final class InheritedSerialJob implements GroupEvents.Listener {
 
   /// The serials of a separate zone are unrelated, so they matter only if a secondary server has
   /// them.
-  private boolean isUncopiedSeparateZone(InView<Integer> deleted) {
+  private boolean isUncopiedSeparateZone(DeletedSerial deleted) {
     return NotifySet.of(context.cluster()).of(deleted.zone()).isEmpty()
         && context
             .events()
@@ -140,15 +142,15 @@ public final class InheritedSerialJob implements GroupEvents.Listener {
               try (var last = group.state().leaseDeleted(deleted.zone()).orElse(null)) {
                 return last != null
                     && !last.get().isOverlay()
-                    && last.get().serial() == deleted.value();
+                    && last.get().serial() == deleted.serial();
               }
             });
   }
 
   /// Lets a zone take the place of a deleted zone, and returns false if that must be retried.
-  private boolean succeed(GroupContext group, ZoneVersion zone, InView<Integer> deleted)
+  private boolean succeed(GroupContext group, ZoneVersion zone, DeletedSerial deleted)
       throws InterruptedException {
-    if (SerialArithmetic.isAbove(zone.serial(), deleted.value())
+    if (SerialArithmetic.isAbove(zone.serial(), deleted.serial())
         || !canRaise(group.state(), zone)
         || isUncopiedSeparateZone(deleted)) {
       announce.accept(
@@ -157,7 +159,7 @@ public final class InheritedSerialJob implements GroupEvents.Listener {
       return true;
     }
     return new DerivationSubmitter(group, context.random())
-            .raiseSerial(zone, SerialArithmetic.next(deleted.value()))
+            .raiseSerial(zone, SerialArithmetic.next(deleted.serial()))
         instanceof EditOutcome.Committed;
   }
 }

@@ -8,7 +8,6 @@ import io.swarmdns.proto.FinishedChangeset;
 import io.swarmdns.proto.HistoryRecord.Source;
 import io.swarmdns.proto.LogEntry;
 import io.swarmdns.zone.canonical.SerialChange;
-import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.UnsignedZonemd;
 import io.swarmdns.zone.store.ZoneResult;
@@ -99,7 +98,7 @@ public record RecoverySerials(Settings cluster, Instant now) {
         .setAuthor(AUTHOR)
         .setSource(Source.RECOVERY)
         .setComment("serial raised above lost changes")
-        .addZones(ZoneMessages.message(new InView<ZoneResult>(zone.id(), result)))
+        .addZones(ZoneMessages.message(result))
         .build();
   }
 

@@ -5,7 +5,6 @@ import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.CookieSecretList;
 import io.swarmdns.proto.EnrolledNode;
 import io.swarmdns.proto.Issuer;
-import io.swarmdns.proto.JoinToken;
 import io.swarmdns.proto.PlacedGroup;
 import io.swarmdns.proto.PlacedZone;
 import io.swarmdns.proto.PrimaryContact;
@@ -172,10 +171,6 @@ public final class Settings {
     var nodes = new TreeMap<String, EnrolledNode>();
     settings.forEach(setting -> nodes.put(setting.getKey().getName(), setting.getNode()));
     return Collections.unmodifiableMap(nodes);
-  }
-
-  public Optional<JoinToken> token(String id) {
-    return get(Kind.TOKEN, id).map(Setting::getToken);
   }
 
   public Optional<AdminPolicy> admin(String name) {

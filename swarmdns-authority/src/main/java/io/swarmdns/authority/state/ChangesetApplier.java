@@ -14,7 +14,6 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Commit;
-import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.OverlayRules;
 import io.swarmdns.zone.store.PrivacyMark;
 import io.swarmdns.zone.store.VersionStamp;
@@ -212,30 +211,29 @@ final class ChangesetApplier {
 
   /// Commits a changeset that another node has proposed, or returns the reason for rejecting it.
   private Optional<Refused> commit(FinishedChangeset changeset) {
-    var results = new ArrayList<InView<ZoneResult>>();
+    var results = new ArrayList<ZoneResult>();
     try {
       for (var zone : changeset.getZonesList()) {
-        results.add(new InView<>(ZoneMessages.zone(zone.getOrigin()), decode(zone)));
+        results.add(decode(zone));
       }
     } catch (IOException | IllegalArgumentException e) {
       for (var result : results) {
-        if (result.value() instanceof ZoneResult.Replaced replaced) {
+        if (result instanceof ZoneResult.Replaced replaced) {
           replaced.version().release();
         }
       }
       return Optional.of(
           ZoneMessages.refused(Refused.Kind.MALFORMED, Optional.empty(), ExceptionText.of(e)));
     }
-    return store.applyInViews(results) instanceof Commit.Refused refused
-        ? Optional.of(
-            ZoneMessages.refused(refused.refusal(), results.stream().map(InView::zone).toList()))
+    return store.apply(results) instanceof Commit.Refused refused
+        ? Optional.of(ZoneMessages.refused(refused.refusal()))
         : Optional.empty();
   }
 
   private ZoneResult decode(io.swarmdns.proto.ZoneResult message) throws IOException {
     if (!message.hasAfter()) {
       return new ZoneResult.Removed(
-          ZoneMessages.zone(message.getOrigin()).origin(), ZoneMessages.stamp(message.getBefore()));
+          ZoneMessages.zone(message.getOrigin()), ZoneMessages.stamp(message.getBefore()));
     }
     return switch (message.getContentCase()) {
       case CHANGES -> ZoneMessages.edited(message);

@@ -64,7 +64,7 @@ public final class EarlyZonePublisher {
     versions.clear();
     if (store.commit(changes) instanceof Commit.Refused refused) {
       throw new IllegalStateException(
-          "cannot restore zone " + refused.origin() + " from the snapshot: " + refused.errors());
+          "cannot restore zone " + refused.zone() + " from the snapshot: " + refused.errors());
     }
     nextNanos = System.nanoTime() + INTERVAL_NANOS;
   }

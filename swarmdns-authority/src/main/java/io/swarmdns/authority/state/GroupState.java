@@ -23,7 +23,6 @@ import io.swarmdns.raft.log.LogStateMachine;
 import io.swarmdns.system.ProblemMarkers;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Commit;
-import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneChange;
 import io.swarmdns.zone.store.ZoneStore;
@@ -577,11 +576,11 @@ public final class GroupState extends GroupContents implements LogStateMachine {
       var changes = removalsExcept(restored::hasZone);
       var versions = restored.takeVersions();
       var outdatedCache = images.filter(cache -> versions.stream().anyMatch(cache::lacks));
-      versions.forEach(version -> changes.add(InView.of(new ZoneChange.Restore(version))));
+      versions.forEach(version -> changes.add(new ZoneChange.Restore(version)));
       applyingIndex = last.index();
-      if (store.commitInViews(changes) instanceof Commit.Refused refused) {
+      if (store.commit(changes) instanceof Commit.Refused refused) {
         throw new IOException(
-            "cannot restore zone " + refused.origin() + " from the snapshot: " + refused.errors());
+            "cannot restore zone " + refused.zone() + " from the snapshot: " + refused.errors());
       }
       restored.moveHistoriesTo(zones);
       ixfrJournal.ifPresent(file -> zones.restoreJournal(file.read()));
@@ -603,11 +602,11 @@ public final class GroupState extends GroupContents implements LogStateMachine {
 
   /// Returns the changes that remove all zones from the store, except those that match `kept` and
   /// those that are loaded from zone files.
-  private List<InView<ZoneChange>> removalsExcept(Predicate<ZoneId> kept) {
-    var removals = new ArrayList<InView<ZoneChange>>();
+  private List<ZoneChange> removalsExcept(Predicate<ZoneId> kept) {
+    var removals = new ArrayList<ZoneChange>();
     for (var zone : store.current().zones()) {
       if (!kept.test(zone.id()) && !isFromFile(zone.id())) {
-        removals.add(new InView<>(zone.id(), new ZoneChange.Remove(zone.origin())));
+        removals.add(new ZoneChange.Remove(zone.id()));
       }
     }
     return removals;
@@ -629,7 +628,7 @@ public final class GroupState extends GroupContents implements LogStateMachine {
   @Override
   public void clear() {
     proposedVersions.discard();
-    store.commitInViews(removalsExcept(_ -> false));
+    store.commit(removalsExcept(_ -> false));
     zones.clear();
     ledger.replaceBy(Map.of(), 0);
     arrivals.reset(0);

@@ -51,9 +51,9 @@ public final class PlannedZones implements AutoCloseable {
   public static PlannedZones of(GroupContents state, Proposal proposal) {
     var plan = new PlannedZones(state);
     var derived = proposal.derivedZones();
-    for (var result : proposal.resultsInViews()) {
+    for (var result : proposal.results()) {
       var id = result.zone();
-      switch (result.value()) {
+      switch (result) {
         case ZoneResult.Edited edited ->
             plan.addProposed(
                 id, derived.contains(id) ? Kind.INHERITED : Kind.CHANGED, edited.changes());

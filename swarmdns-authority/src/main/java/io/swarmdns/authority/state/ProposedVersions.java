@@ -1,6 +1,5 @@
 package io.swarmdns.authority.state;
 
-import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.Precondition;
 import io.swarmdns.zone.store.Proposal;
 import io.swarmdns.zone.store.Proposed;
@@ -42,11 +41,11 @@ public final class ProposedVersions {
   /// Validates changes against the newest proposed versions. If this node is no longer the leader,
   /// releases the zone versions in the changes and returns null.
   public synchronized @Nullable Proposed propose(
-      List<InView<ZoneChange>> changes, List<InView<Precondition>> preconditions) {
+      List<ZoneChange> changes, List<Precondition> preconditions) {
     if (isLeader) {
-      return store.proposeInViews(changes, preconditions);
+      return store.propose(changes, preconditions);
     }
-    InView.versionsOf(changes).forEach(ZoneVersion::release);
+    ZoneChange.versionsOf(changes).forEach(ZoneVersion::release);
     return null;
   }
 

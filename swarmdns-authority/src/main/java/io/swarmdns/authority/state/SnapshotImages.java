@@ -232,7 +232,7 @@ final class SnapshotImages {
       }
       return ImageDeltas.apply(
           delta,
-          ZoneVersion.ofImageInView(stored.region(), stored.address(), stored.length(), zone),
+          ZoneVersion.ofImage(stored.region(), stored.address(), stored.length(), zone),
           hasher);
     } catch (IOException | RuntimeException e) {
       stored.region().release();

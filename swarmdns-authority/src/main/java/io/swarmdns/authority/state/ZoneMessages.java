@@ -8,7 +8,6 @@ import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneState;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
-import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
@@ -58,9 +57,8 @@ public final class ZoneMessages {
 
   /// Converts the result of a zone change to a protobuf message. If the whole zone was created or
   /// replaced, the message does not include the zone's content.
-  public static io.swarmdns.proto.ZoneResult.Builder message(InView<ZoneResult> inView) {
-    var message = io.swarmdns.proto.ZoneResult.newBuilder().setOrigin(zone(inView.zone()));
-    var result = inView.value();
+  public static io.swarmdns.proto.ZoneResult.Builder message(ZoneResult result) {
+    var message = io.swarmdns.proto.ZoneResult.newBuilder().setOrigin(zone(result.zone()));
     var predecessor = result.predecessor();
     if (predecessor != null) {
       message.setBefore(state(predecessor));
@@ -111,7 +109,7 @@ public final class ZoneMessages {
           "the edit lacks the zone's state before or after the change");
     }
     return new ZoneResult.Edited(
-        zone(message.getOrigin()).origin(),
+        zone(message.getOrigin()),
         stamp(message.getBefore()),
         stamp(message.getAfter()),
         changes(message.getChanges().getChangesList()));
@@ -158,9 +156,7 @@ public final class ZoneMessages {
   }
 
   /// Converts a rejection by the zone store to the message that the client receives.
-  ///
-  /// @param zones the zones of the rejected change, because a refusal names only an origin
-  public static Refused refused(Refusal refusal, List<ZoneId> zones) {
+  public static Refused refused(Refusal refusal) {
     var kind =
         switch (refusal.kind()) {
           case NO_SUCH_ZONE -> Refused.Kind.NO_SUCH_ZONE;
@@ -172,12 +168,7 @@ public final class ZoneMessages {
           case BUSY -> Refused.Kind.OVERLOADED;
           case PREDECESSOR, SUCCESSOR -> Refused.Kind.STALE;
         };
-    var zone =
-        zones.stream()
-            .filter(id -> id.origin().equals(refusal.origin()))
-            .findFirst()
-            .orElseGet(() -> ZoneId.of(refusal.origin()));
-    var refused = Refused.newBuilder().setKind(kind).setOrigin(zone.toString());
+    var refused = Refused.newBuilder().setKind(kind).setOrigin(refusal.zone().toString());
     refusal.errors().forEach(error -> refused.addProblemsBuilder().setMessage(error));
     return refused.setRcode(refusal.rcode()).build();
   }

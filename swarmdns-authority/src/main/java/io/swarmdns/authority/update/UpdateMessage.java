@@ -33,15 +33,17 @@ public record UpdateMessage(
   }
 
   /// @param message the UPDATE message without its TSIG record
+  /// @param view the view that the requester selects, because the message names only the origin
   /// @throws UpdateRefused if the message is malformed or has a record outside its zone
-  public static UpdateMessage of(byte[] message) throws UpdateRefused {
+  public static UpdateMessage of(byte[] message, String view) throws UpdateRefused {
     var reader = new UpdateReader(message);
     if (reader.count(0) != 1) {
       throw UpdateReader.malformed(
           "the zone section of an UPDATE must have exactly one entry, but has " + reader.count(0));
     }
     var zone = reader.zone();
-    var preconditions = new UpdatePrerequisites(ZoneId.of(zone));
+    var id = new ZoneId(zone, view);
+    var preconditions = new UpdatePrerequisites(id);
     for (int left = reader.count(PREREQUISITES); left > 0; left--) {
       preconditions.add(requireInZone(zone, reader.next()));
     }
@@ -49,13 +51,7 @@ public record UpdateMessage(
     for (int left = reader.count(UPDATES); left > 0; left--) {
       steps.add(requireInZone(zone, reader.next()));
     }
-    return new UpdateMessage(ZoneId.of(zone), preconditions.all(), steps.all());
-  }
-
-  /// Returns this update for the zone that the requester's view selects. The message itself names
-  /// only the origin.
-  public UpdateMessage inZone(ZoneId selected) {
-    return new UpdateMessage(selected, prerequisites, operations);
+    return new UpdateMessage(id, preconditions.all(), steps.all());
   }
 
   private static UpdateRecord requireInZone(DomainName zone, UpdateRecord rr) throws UpdateRefused {

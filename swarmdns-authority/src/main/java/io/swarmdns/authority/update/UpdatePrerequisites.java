@@ -23,12 +23,12 @@ final class UpdatePrerequisites {
     }
   }
 
-  private final DomainName zone;
+  private final ZoneId zone;
   private final List<Precondition> valueIndependent = new ArrayList<>();
   private final Map<Key, List<byte[]>> valueDependent = new LinkedHashMap<>();
 
   UpdatePrerequisites(ZoneId zone) {
-    this.zone = zone.origin();
+    this.zone = zone;
   }
 
   void add(UpdateRecord rr) throws UpdateRefused {
@@ -61,7 +61,7 @@ final class UpdatePrerequisites {
                 ? new Precondition.NameAbsent(zone, owner)
                 : new Precondition.RRsetAbsent(zone, owner, type));
       }
-      default -> throw UpdateMessage.wrongClass(zone, rr);
+      default -> throw UpdateMessage.wrongClass(zone.origin(), rr);
     }
   }
 

@@ -35,11 +35,6 @@ public final class XfrResponder {
     }
   }
 
-  /// Creates a responder for zones that never expire on this node.
-  public XfrResponder(NameHash hasher, IxfrSource differences) {
-    this(hasher, differences, ZoneVersion::expireSeconds);
-  }
-
   /// @param hasher the name hash function of the zone store
   /// @param differences supplies the changes for IXFR responses
   /// @param expiry supplies the seconds until a zone expires on this node (RFC 7314)

@@ -52,7 +52,7 @@ final class AliasUpdateTest {
   private final NameHash hasher = new NameHash(5);
   private ZoneVersion zone =
       new ZoneTextLoader(hasher, InstantSource.system())
-          .load(TextSource.of("zone", TEXT), ORIGIN, _ -> {})
+          .load(TextSource.of("zone", TEXT), ZoneId.of(ORIGIN), _ -> {})
           .version()
           .orElseThrow();
 

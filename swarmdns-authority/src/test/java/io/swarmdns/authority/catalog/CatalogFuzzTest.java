@@ -143,7 +143,7 @@ final class CatalogFuzzTest {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     var source = new TextSource("text", bytes.length, () -> new ByteArrayInputStream(bytes));
     return new ZoneTextLoader(HASHER, InstantSource.system())
-        .load(source, CATALOG, _ -> {})
+        .load(source, ZoneId.of(CATALOG), _ -> {})
         .version()
         .orElseThrow();
   }

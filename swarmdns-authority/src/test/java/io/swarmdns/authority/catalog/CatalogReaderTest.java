@@ -38,7 +38,7 @@ class CatalogReaderTest {
     var source = new TextSource("text", bytes.length, () -> new ByteArrayInputStream(bytes));
     var zone =
         new ZoneTextLoader(new NameHash(5), InstantSource.system())
-            .load(source, CATALOG, _ -> {})
+            .load(source, ZoneId.of(CATALOG), _ -> {})
             .version()
             .orElseThrow();
     try {

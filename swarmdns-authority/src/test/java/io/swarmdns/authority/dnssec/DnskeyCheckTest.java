@@ -21,8 +21,8 @@ import io.swarmdns.testkit.peer.Nsd;
 import io.swarmdns.testkit.peer.RunningServer;
 import io.swarmdns.testkit.peer.TestZoneFile;
 import io.swarmdns.zone.check.ZoneTextLoader;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.TextSource;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -82,7 +82,7 @@ class DnskeyCheckTest {
     var source = new TextSource("text", bytes.length, () -> new ByteArrayInputStream(bytes));
     var zone =
         new ZoneTextLoader(new NameHash(5), clock)
-            .load(source, DomainName.parse(ORIGIN), _ -> {})
+            .load(source, ZoneId.ofOrigin(ORIGIN), _ -> {})
             .version()
             .orElseThrow();
     var history =

@@ -309,8 +309,7 @@ class ImportedKeysTest {
   private static ZoneChange edit(String name) {
     var owner = DomainName.parse(name + ZONE.origin());
     return new ZoneChange.Edit(
-        ZONE.requireDefaultView(),
-        List.of(new RRsetEdit(owner, RrType.A, 300, List.of(new byte[4]))));
+        ZONE, List.of(new RRsetEdit(owner, RrType.A, 300, List.of(new byte[4]))));
   }
 
   @Test

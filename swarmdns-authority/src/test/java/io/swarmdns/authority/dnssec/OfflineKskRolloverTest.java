@@ -81,11 +81,11 @@ class OfflineKskRolloverTest {
                 MIN_VALIDITY,
                 (waits.zoneExpiry(waits.dnskeyExpiry(nowMillis)) - nowMillis) / 1_000)
             .build(until / 1_000, POLICY.getKeyTtlSeconds());
-    return RequestText.read(RequestText.write(request));
+    return RequestText.read(RequestText.write(request, ZoneId.DEFAULT_VIEW));
   }
 
   private void importResponse(KeyResponse response) {
-    var read = KeyResponse.read(response.write().replace("\n", "\r\n\r\n"));
+    var read = KeyResponse.read(response.write(ZoneId.DEFAULT_VIEW).replace("\n", "\r\n\r\n"));
     zone = new KskResponseImport(ZONE, read, nowMillis).applyTo(zone, POLICY);
   }
 
@@ -186,13 +186,13 @@ class OfflineKskRolloverTest {
     advance(10);
     var ksk = ksk();
     var request = request(180, false);
-    var text = KeyResponse.sign(request, List.of(ksk)).write();
+    var text = KeyResponse.sign(request, List.of(ksk)).write(ZoneId.DEFAULT_VIEW);
     for (var changed :
         List.of(
             text.replace("example.test.", "other.test."),
             text.substring(0, text.length() / 2),
             text.replaceFirst("ttl: 7200", "ttl: 7201"),
-            RequestText.write(request))) {
+            RequestText.write(request, ZoneId.DEFAULT_VIEW))) {
       assertThrows(IllegalArgumentException.class, () -> KeyResponse.read(changed));
     }
     importResponse(KeyResponse.read(text));

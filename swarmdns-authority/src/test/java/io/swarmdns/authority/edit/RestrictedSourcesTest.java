@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.ByteString;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
@@ -16,13 +17,16 @@ import io.swarmdns.zone.store.NoteKind;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class RestrictedSourcesTest {
   private static final ZoneId ZONE = ZoneId.parse("a.test.");
   private static final DomainName OWNER = ZONE.origin();
   private static final ZoneScope LIMITED = ZoneScope.of(List.of("a.test."), false);
-  private static final ZoneEditRequest EDIT = new ZoneEditRequest.DnsUpdate(ZONE, List.of());
+  private static final ZoneEditRequest EDIT =
+      new ZoneEditRequest.DnsUpdate(ZONE, List.of(), OptionalLong.empty());
   private static final List<byte[]> DATA = List.of(new byte[] {0});
   private static final EditOperation SET_ALIAS = new SetRRset(OWNER, RrType.ALIAS, 60, DATA);
   private static final EditOperation ADD_ALIAS = new AddRecords(OWNER, RrType.ALIAS, 60, DATA);
@@ -55,7 +59,10 @@ class RestrictedSourcesTest {
     assertEquals("unchanged", effect(all, EDIT, ADD_ALIAS));
     assertEquals("unchanged", effect(all, EDIT, SET_TEXT));
     assertEquals("unchanged", effect(all, new ZoneEditRequest.RollBack(ZONE, 1), SET_ALIAS));
-    assertEquals("unchanged", effect(all, new ZoneEditRequest.Undo(ZONE, 1), SET_ALIAS));
+    assertEquals(
+        "unchanged",
+        effect(
+            all, new ZoneEditRequest.Undo(ZONE, OptionalInt.of(1), ByteString.EMPTY), SET_ALIAS));
   }
 
   private static boolean isPublicOnly(ZoneScope scope, String source) {

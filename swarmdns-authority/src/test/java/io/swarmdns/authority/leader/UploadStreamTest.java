@@ -35,6 +35,7 @@ import io.swarmdns.zone.canonical.CanonicalZoneWriter;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneValidator;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -176,7 +177,7 @@ final class UploadStreamTest {
     return new ZoneTextLoader(hasher, InstantSource.system())
         .load(
             new TextSource("test", bytes.length, () -> new ByteArrayInputStream(bytes)),
-            ORIGIN,
+            ZoneId.of(ORIGIN),
             _ -> {})
         .version()
         .orElseThrow();
@@ -205,7 +206,7 @@ final class UploadStreamTest {
     for (int size : log.sizes) {
       assertTrue(size + ARRAY_HEADER_BYTES < HUMONGOUS_BYTES, "an entry of " + size + " bytes");
     }
-    try (var zone = store.lease(ORIGIN).orElseThrow()) {
+    try (var zone = store.lease(ZoneId.of(ORIGIN)).orElseThrow()) {
       assertEquals(60_002, zone.get().recordCount());
     }
     assertTrue(state.uploads().isEmpty());
@@ -222,7 +223,7 @@ final class UploadStreamTest {
       version.release();
       assertInstanceOf(EditOutcome.Committed.class, outcome.get(TIMEOUT_SECONDS, TimeUnit.SECONDS));
     }
-    try (var zone = store.lease(ORIGIN).orElseThrow()) {
+    try (var zone = store.lease(ZoneId.of(ORIGIN)).orElseThrow()) {
       assertSame(version, zone.get());
       assertEquals(60_002, zone.get().recordCount());
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,7 +66,7 @@ final class MemoryMonitorTest {
   }
 
   private static int buildZone() {
-    try (var builder = new ZoneBuilder(DomainName.parse("test."), new NameHash(1))) {
+    try (var builder = new ZoneBuilder(ZoneId.ofOrigin("test."), new NameHash(1))) {
       for (int i = 0; i < 40_000; i++) {
         byte[] owner = DomainName.parse("h" + i + ".test.").wire();
         builder.record(owner, owner.length, RrType.A, 60, new byte[4], 0, 4, 0);

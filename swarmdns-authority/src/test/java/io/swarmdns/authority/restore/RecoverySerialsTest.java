@@ -29,7 +29,6 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
-import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.VersionStamp;
 import io.swarmdns.zone.store.ZoneChange;
@@ -175,20 +174,19 @@ class RecoverySerialsTest {
   }
 
   private ZoneVersion zone(String name) {
-    return Objects.requireNonNull(store.current().get(DomainName.parse(name))).current();
+    return Objects.requireNonNull(store.current().get(ZoneId.ofOrigin(name))).current();
   }
 
   private void create(String name, String text) throws IOException {
     var version =
         new ZoneTextLoader(store.hasher(), InstantSource.fixed(LAST_CHANGE))
-            .load(TextSource.of("text", text), DomainName.parse(name), _ -> {})
+            .load(TextSource.of("text", text), ZoneId.ofOrigin(name), _ -> {})
             .version()
             .orElseThrow();
     var stream = new ByteArrayOutputStream();
     CanonicalZoneWriter.write(version, stream);
     var result =
-        ZoneMessages.message(
-                InView.of(new ZoneResult.Replaced(null, VersionStamp.of(version), version)))
+        ZoneMessages.message(new ZoneResult.Replaced(null, VersionStamp.of(version), version))
             .setStream(ByteString.copyFrom(stream.toByteArray()));
     version.release();
     var changeset = FinishedChangeset.newBuilder().addZones(result);

@@ -11,7 +11,6 @@ import io.swarmdns.zone.canonical.CanonicalZoneReader;
 import io.swarmdns.zone.canonical.CanonicalZoneWriter;
 import io.swarmdns.zone.canonical.ZonemdCheck;
 import io.swarmdns.zone.check.ZoneTextLoader;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.DigestSum;
@@ -93,7 +92,7 @@ class RestoredZonemdTest {
   private ZoneVersion zone(String origin, String text) {
     var loaded =
         new ZoneTextLoader(hasher, InstantSource.system())
-            .load(TextSource.of("text", text), DomainName.parse(origin), _ -> {});
+            .load(TextSource.of("text", text), ZoneId.ofOrigin(origin), _ -> {});
     versions.add(loaded.version().orElseThrow(() -> new AssertionError(loaded.problems().list())));
     return versions.getLast();
   }

@@ -190,7 +190,7 @@ final class ClusterModel {
   }
 
   private void require(Precondition condition) {
-    var zone = zones.get(condition.origin());
+    var zone = zones.get(condition.zone().origin());
     boolean holds =
         switch (condition) {
           case Precondition.ZoneAbsent _ -> zone == null;

@@ -705,7 +705,10 @@ final class ClusterSimulation {
     }
     for (var machine : machines) {
       var node = machine.node();
-      var held = node == null || !node.isReady() ? null : node.store().lease(origin).orElse(null);
+      var held =
+          node == null || !node.isReady()
+              ? null
+              : node.store().lease(ZoneId.of(origin)).orElse(null);
       if (held != null) {
         try (held) {
           if (isMember(machine) && SerialArithmetic.isAbove(serial, held.get().serial())) {

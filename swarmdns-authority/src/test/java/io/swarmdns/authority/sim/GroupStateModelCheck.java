@@ -201,7 +201,7 @@ final class GroupStateModelCheck {
   }
 
   private static ModelZone content(Replica side) {
-    try (var lease = side.store.lease(ORIGIN).orElseThrow()) {
+    try (var lease = side.store.lease(ZoneId.of(ORIGIN)).orElseThrow()) {
       return ModelZone.read(lease.get());
     }
   }

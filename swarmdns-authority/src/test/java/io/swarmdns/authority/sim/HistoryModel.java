@@ -118,7 +118,10 @@ final class HistoryModel {
     return switch (setting.getValueCase()) {
       case SWARM -> all.wantedVoters() == setting.getSwarm().getWantedVoters();
       case NODE -> setting.getNode().equals(all.nodes().get(name));
-      case TOKEN -> all.token(name).equals(Optional.of(setting.getToken()));
+      case TOKEN ->
+          all.get(SettingKey.Kind.TOKEN, name)
+              .map(Setting::getToken)
+              .equals(Optional.of(setting.getToken()));
       case ADMIN -> all.admin(name).equals(Optional.of(setting.getAdmin()));
       case REVOCATION -> all.isRevoked(name) && !all.isRevoked(name + "0");
       case COOKIE_SECRETS -> all.cookieSecrets().equals(Optional.of(setting.getCookieSecrets()));

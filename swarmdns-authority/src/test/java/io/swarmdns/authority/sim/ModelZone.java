@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.EditOperation;
 import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.ZoneBuilder;
@@ -152,7 +153,7 @@ record ModelZone(int serial, SortedMap<Key, RRset> rrsets, SortedSet<Key> update
 
   /// Builds a [ZoneVersion] with this content.
   ZoneVersion build(DomainName origin, NameHash hasher) {
-    try (var builder = new ZoneBuilder(origin, hasher)) {
+    try (var builder = new ZoneBuilder(ZoneId.of(origin), hasher)) {
       add(builder, origin, RrType.SOA, TTL_SECONDS, soa());
       rrsets.forEach((key, rrset) ->
           rrset

@@ -31,6 +31,7 @@ import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.ZoneVersion;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Optional;
@@ -129,7 +130,7 @@ final class NodeTransfers {
             client,
             new AlwaysTrustedClock(clock));
     primaries.start();
-    responder = new XfrResponder(hasher, state::changesBetween);
+    responder = new XfrResponder(hasher, state::changesBetween, ZoneVersion::expireSeconds);
   }
 
   /// Returns the responder for AXFR and IXFR requests from secondary servers.

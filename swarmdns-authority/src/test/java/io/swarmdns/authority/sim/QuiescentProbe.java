@@ -15,6 +15,7 @@ import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.TsigKey;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.EditOperation;
 import io.swarmdns.zone.store.EditOperation.DeleteRRset;
 import io.swarmdns.zone.store.EditOperation.SetRRset;
@@ -220,15 +221,15 @@ final class QuiescentProbe {
 
   private static List<Precondition> satisfied(int serial) {
     return List.of(
-        new Precondition.ZoneExists(ORIGIN),
-        new Precondition.ZoneAbsent(DomainName.parse("other.test.")),
-        new Precondition.SerialIs(ORIGIN, serial),
-        new Precondition.RRsetExists(ORIGIN, PRESENT, TYPE_TXT),
-        new Precondition.RRsetAbsent(ORIGIN, PRESENT, RrType.A),
-        new Precondition.NameExists(ORIGIN, PRESENT),
-        new Precondition.NameAbsent(ORIGIN, ABSENT),
+        new Precondition.ZoneExists(ZoneId.of(ORIGIN)),
+        new Precondition.ZoneAbsent(ZoneId.ofOrigin("other.test.")),
+        new Precondition.SerialIs(ZoneId.of(ORIGIN), serial),
+        new Precondition.RRsetExists(ZoneId.of(ORIGIN), PRESENT, TYPE_TXT),
+        new Precondition.RRsetAbsent(ZoneId.of(ORIGIN), PRESENT, RrType.A),
+        new Precondition.NameExists(ZoneId.of(ORIGIN), PRESENT),
+        new Precondition.NameAbsent(ZoneId.of(ORIGIN), ABSENT),
         new Precondition.RRsetEquals(
-            ORIGIN,
+            ZoneId.of(ORIGIN),
             PRESENT,
             TYPE_TXT,
             Precondition.RRsetEquals.ANY_TTL,
@@ -237,14 +238,18 @@ final class QuiescentProbe {
 
   private static List<Precondition> violated() {
     return List.of(
-        new Precondition.ZoneAbsent(ORIGIN),
-        new Precondition.ZoneExists(DomainName.parse("other.test.")),
-        new Precondition.SerialIs(ORIGIN, FIRST_SERIAL),
-        new Precondition.RRsetExists(ORIGIN, PRESENT, RrType.A),
-        new Precondition.RRsetAbsent(ORIGIN, PRESENT, TYPE_TXT),
-        new Precondition.NameExists(ORIGIN, ABSENT),
-        new Precondition.NameAbsent(ORIGIN, PRESENT),
+        new Precondition.ZoneAbsent(ZoneId.of(ORIGIN)),
+        new Precondition.ZoneExists(ZoneId.ofOrigin("other.test.")),
+        new Precondition.SerialIs(ZoneId.of(ORIGIN), FIRST_SERIAL),
+        new Precondition.RRsetExists(ZoneId.of(ORIGIN), PRESENT, RrType.A),
+        new Precondition.RRsetAbsent(ZoneId.of(ORIGIN), PRESENT, TYPE_TXT),
+        new Precondition.NameExists(ZoneId.of(ORIGIN), ABSENT),
+        new Precondition.NameAbsent(ZoneId.of(ORIGIN), PRESENT),
         new Precondition.RRsetEquals(
-            ORIGIN, PRESENT, TYPE_TXT, Precondition.RRsetEquals.ANY_TTL, List.of(txt("other"))));
+            ZoneId.of(ORIGIN),
+            PRESENT,
+            TYPE_TXT,
+            Precondition.RRsetEquals.ANY_TTL,
+            List.of(txt("other"))));
   }
 }

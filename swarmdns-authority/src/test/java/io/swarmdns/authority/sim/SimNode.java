@@ -29,7 +29,6 @@ import io.swarmdns.zone.canonical.CanonicalZoneWriter;
 import io.swarmdns.zone.check.ZoneChecks;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ZoneId;
-import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.Zone;
 import io.swarmdns.zone.store.ZoneStore;
 import java.io.ByteArrayOutputStream;
@@ -40,6 +39,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -549,7 +549,8 @@ final class SimNode {
           switch (zone) {
             case SimEdit.Incremental(var origin, var operations, boolean byUpdate) ->
                 byUpdate
-                    ? new ZoneEditRequest.DnsUpdate(ZoneId.of(origin), operations)
+                    ? new ZoneEditRequest.DnsUpdate(
+                        ZoneId.of(origin), operations, OptionalLong.empty())
                     : new ZoneEditRequest.Incremental(ZoneId.of(origin), operations);
             case SimEdit.FullZone(var origin, var content, boolean mustBeNew) ->
                 new ZoneEditRequest.FullZone(content.build(origin, hasher), mustBeNew, upload);
@@ -567,7 +568,7 @@ final class SimNode {
         "",
         new EditSource.User(HistoryRecord.Source.CLIENT),
         GuardedAuthor.CLUSTER,
-        edit.preconditions().stream().map(InView::of).toList(),
+        edit.preconditions(),
         zones);
   }
 

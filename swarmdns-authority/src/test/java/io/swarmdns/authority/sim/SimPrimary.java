@@ -2,6 +2,7 @@ package io.swarmdns.authority.sim;
 
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.EditOperation;
 import io.swarmdns.zone.store.SerialArithmetic;
 import java.io.IOException;
@@ -238,7 +239,7 @@ final class SimPrimary implements ExternalServer {
   /// Checks that the node's copy equals this server's version with the same serial, and that the
   /// node's serial does not decrease.
   void check(SimNode node) {
-    var held = node.store().lease(origin);
+    var held = node.store().lease(ZoneId.of(origin));
     if (held.isEmpty()) {
       return;
     }
@@ -273,7 +274,7 @@ final class SimPrimary implements ExternalServer {
 
   /// Describes why the node does not serve the current version of the zone; empty if it does.
   String missing(SimNode node) {
-    var held = node.store().lease(origin);
+    var held = node.store().lease(ZoneId.of(origin));
     if (held.isEmpty()) {
       return node.name() + " does not have " + origin;
     }
@@ -288,7 +289,7 @@ final class SimPrimary implements ExternalServer {
 
   /// Whether a node answers queries for the zone with SERVFAIL.
   private boolean hasExpired(SimNode node) {
-    var zone = node.store().current().get(origin);
+    var zone = node.store().current().get(ZoneId.of(origin));
     return zone != null && zone.current().hasExpired(zone.silentSeconds());
   }
 }

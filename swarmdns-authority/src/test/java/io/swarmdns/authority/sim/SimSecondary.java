@@ -4,6 +4,7 @@ import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.xfrout.XfrRequest;
 import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.io.IOException;
@@ -165,7 +166,7 @@ final class SimSecondary implements ExternalServer {
     if (node == null || !node.isRunning() || !node.isReady()) {
       return;
     }
-    var held = node.store().lease(origin);
+    var held = node.store().lease(ZoneId.of(origin));
     if (held.isEmpty()) {
       return;
     }

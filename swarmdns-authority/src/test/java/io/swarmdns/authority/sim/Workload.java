@@ -8,6 +8,7 @@ import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.TsigKey;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.EditOperation;
 import io.swarmdns.zone.store.Precondition;
 import java.nio.charset.StandardCharsets;
@@ -201,16 +202,20 @@ final class Workload {
     var zone = model.zone(origin);
     return List.of(
         switch (random.nextInt(8)) {
-          case 0 -> new Precondition.ZoneExists(origin);
-          case 1 -> new Precondition.ZoneAbsent(origin);
-          case 2 -> new Precondition.SerialIs(origin, zone == null ? 1 : zone.serial());
-          case 3 -> new Precondition.RRsetExists(origin, owner, TYPE_TXT);
-          case 4 -> new Precondition.RRsetAbsent(origin, owner, TYPE_TXT);
-          case 5 -> new Precondition.NameExists(origin, owner);
-          case 6 -> new Precondition.NameAbsent(origin, owner);
+          case 0 -> new Precondition.ZoneExists(ZoneId.of(origin));
+          case 1 -> new Precondition.ZoneAbsent(ZoneId.of(origin));
+          case 2 -> new Precondition.SerialIs(ZoneId.of(origin), zone == null ? 1 : zone.serial());
+          case 3 -> new Precondition.RRsetExists(ZoneId.of(origin), owner, TYPE_TXT);
+          case 4 -> new Precondition.RRsetAbsent(ZoneId.of(origin), owner, TYPE_TXT);
+          case 5 -> new Precondition.NameExists(ZoneId.of(origin), owner);
+          case 6 -> new Precondition.NameAbsent(ZoneId.of(origin), owner);
           default ->
               new Precondition.RRsetEquals(
-                  origin, owner, TYPE_TXT, Precondition.RRsetEquals.ANY_TTL, records(TYPE_TXT));
+                  ZoneId.of(origin),
+                  owner,
+                  TYPE_TXT,
+                  Precondition.RRsetEquals.ANY_TTL,
+                  records(TYPE_TXT));
         });
   }
 }

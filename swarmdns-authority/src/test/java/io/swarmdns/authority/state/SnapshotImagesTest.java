@@ -15,7 +15,6 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
-import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.SavedZone;
@@ -79,7 +78,7 @@ final class SnapshotImagesTest {
         ZONE,
         List.of(),
         HistoryRecord.newBuilder().setAfter(ZoneMessages.state(VersionStamp.of(version))).build());
-    store.commitInViews(List.of(InView.of(new ZoneChange.Restore(version))));
+    store.commit(List.of(new ZoneChange.Restore(version)));
     try (var frozen =
         new SnapshotImages(directory, hasher)
             .savingAfter(

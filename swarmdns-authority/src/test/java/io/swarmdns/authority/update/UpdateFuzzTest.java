@@ -42,9 +42,9 @@ class UpdateFuzzTest {
   @FuzzTest
   void anyBytesAreReadOrRefused(byte[] bytes) {
     byte[] message = Arrays.copyOf(bytes, Math.min(bytes.length, MESSAGE_BYTES_MAX));
-    LinearCost.WIRE.check(message, () -> UpdateMessage.of(message));
+    LinearCost.WIRE.check(message, () -> UpdateMessage.of(message, ZoneId.DEFAULT_VIEW));
     try {
-      var update = UpdateMessage.of(message);
+      var update = UpdateMessage.of(message, ZoneId.DEFAULT_VIEW);
       for (var step : update.operations()) {
         assertTrue(step.owner().isAtOrBelow(update.zone().origin()));
         switch (step) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.zone.name.Rcode;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.EditOperation;
 import io.swarmdns.zone.store.Precondition;
 import java.util.List;
@@ -33,7 +34,7 @@ class UpdateMessageTest {
     update.delete(WWW, Type.TXT);
     update.delete(WWW);
     update.delete(WWW, Type.A, "192.0.2.1");
-    var steps = UpdateMessage.of(update.toWire()).operations();
+    var steps = UpdateMessage.of(update.toWire(), ZoneId.DEFAULT_VIEW).operations();
     assertEquals(5, steps.size());
     var addresses = assertInstanceOf(EditOperation.AddRecords.class, steps.getFirst());
     assertEquals(2, addresses.records().size());
@@ -54,7 +55,7 @@ class UpdateMessageTest {
     update.present(WWW, Type.A, "192.0.2.2");
     update.absent(WWW);
     update.absent(WWW, Type.TXT);
-    var read = UpdateMessage.of(update.toWire()).prerequisites();
+    var read = UpdateMessage.of(update.toWire(), ZoneId.DEFAULT_VIEW).prerequisites();
     assertEquals(
         List.of(
             Precondition.NameExists.class,
@@ -93,6 +94,6 @@ class UpdateMessageTest {
   }
 
   private static UpdateRefused refused(byte[] message) {
-    return assertThrows(UpdateRefused.class, () -> UpdateMessage.of(message));
+    return assertThrows(UpdateRefused.class, () -> UpdateMessage.of(message, ZoneId.DEFAULT_VIEW));
   }
 }

@@ -82,7 +82,7 @@ final class AnswerReaderFuzzTest {
     byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
     var source = new TextSource("text", bytes.length, () -> new ByteArrayInputStream(bytes));
     return new ZoneTextLoader(HASHER, InstantSource.system())
-        .load(source, ZONE, _ -> {})
+        .load(source, ZoneId.of(ZONE), _ -> {})
         .version()
         .orElseThrow();
   }
@@ -98,7 +98,8 @@ final class AnswerReaderFuzzTest {
             MESSAGE_BYTES_MAX);
     var messages = new ArrayList<byte[]>();
     try {
-      new XfrResponder(HASHER, IxfrSource.NONE).send(query, zone, messages::add);
+      new XfrResponder(HASHER, IxfrSource.NONE, ZoneVersion::expireSeconds)
+          .send(query, zone, messages::add);
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }

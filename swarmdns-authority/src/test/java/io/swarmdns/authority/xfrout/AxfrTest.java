@@ -8,6 +8,7 @@ import io.swarmdns.testkit.zone.ZoneGenerator;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.TextSource;
 import java.io.ByteArrayInputStream;
@@ -25,13 +26,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class AxfrTest {
   private final NameHash hasher = new NameHash(7);
   private final ZoneTextLoader loader = new ZoneTextLoader(hasher, InstantSource.system());
-  private final XfrTestClient client = new XfrTestClient(new XfrResponder(hasher, IxfrSource.NONE));
+  private final XfrTestClient client =
+      new XfrTestClient(new XfrResponder(hasher, IxfrSource.NONE, ZoneVersion::expireSeconds));
 
   private ZoneVersion load(String origin, String text) {
     byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
     var source = new TextSource("text", bytes.length, () -> new ByteArrayInputStream(bytes));
     var problems = new ArrayList<Object>();
-    var loaded = loader.load(source, DomainName.parse(origin), problems::add);
+    var loaded = loader.load(source, ZoneId.ofOrigin(origin), problems::add);
     return loaded.version().orElseThrow(() -> new AssertionError(problems));
   }
 
@@ -81,7 +83,7 @@ final class AxfrTest {
     }
     var version = load("example.", text.toString());
     var sent =
-        new XfrResponder(hasher, IxfrSource.NONE)
+        new XfrResponder(hasher, IxfrSource.NONE, ZoneVersion::expireSeconds)
             .send(XfrTestClient.axfr(version.origin(), 16_000), version, _ -> false);
     assertEquals(1, sent.messages());
     assertEquals(false, sent.complete());

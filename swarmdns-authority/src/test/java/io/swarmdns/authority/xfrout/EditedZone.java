@@ -17,7 +17,6 @@ import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ZoneId;
-import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.Proposal;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetEdit;
@@ -91,7 +90,7 @@ final class EditedZone {
     byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
     var source = new TextSource("text", bytes.length, () -> new ByteArrayInputStream(bytes));
     return new ZoneTextLoader(HASHER, InstantSource.system())
-        .load(source, origin, _ -> {})
+        .load(source, ZoneId.of(origin), _ -> {})
         .version()
         .orElseThrow();
   }
@@ -101,7 +100,7 @@ final class EditedZone {
   }
 
   XfrResponder responder(IxfrSource differences) {
-    return new XfrResponder(HASHER, differences);
+    return new XfrResponder(HASHER, differences, ZoneVersion::expireSeconds);
   }
 
   Optional<List<RRsetChange>> changes(int fromSerial, int toSerial) throws InterruptedException {
@@ -129,7 +128,7 @@ final class EditedZone {
   }
 
   void delete() {
-    apply(new ZoneChange.Remove(origin), List.of());
+    apply(new ZoneChange.Remove(ZoneId.of(origin)), List.of());
   }
 
   boolean hadHigherSerial() {
@@ -137,14 +136,14 @@ final class EditedZone {
   }
 
   void edit(List<RRsetEdit> edits) {
-    apply(new ZoneChange.Edit(origin, edits), List.of());
+    apply(new ZoneChange.Edit(ZoneId.of(origin), edits), List.of());
   }
 
   private void apply(ZoneChange change, List<HistoryRecord> before) {
     var proposed = leader.propose(List.of(change), List.of());
     var proposal = assertInstanceOf(Proposal.class, proposed);
     for (var result : proposal.results()) {
-      var message = ZoneMessages.message(InView.of(result)).addAllHistory(before);
+      var message = ZoneMessages.message(result).addAllHistory(before);
       if (result instanceof ZoneResult.Replaced replaced) {
         message.setStream(stream(replaced.version()));
       }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.TextSource;
 import java.time.InstantSource;
 import java.util.List;
@@ -32,7 +33,7 @@ class XfrExpireOptionTest {
     var text = TextSource.of("text", "@ 60 SOA ns m 7 60 60 600 60\n@ 60 NS ns.example.\n");
     var zone =
         new ZoneTextLoader(HASHER, InstantSource.system())
-            .load(text, ZONE, _ -> {})
+            .load(text, ZoneId.of(ZONE), _ -> {})
             .version()
             .orElseThrow();
     try {

@@ -80,8 +80,7 @@ public final class DeletionBench extends BenchCommand {
         };
     var store = storeWith(owners);
     long startNanos = System.nanoTime();
-    commits.forEach(
-        commit -> commit(store, new ZoneChange.Edit(ZONE.requireDefaultView(), commit)));
+    commits.forEach(commit -> commit(store, new ZoneChange.Edit(ZONE, commit)));
     return (System.nanoTime() - startNanos) / 1e3 / count;
   }
 

@@ -9,6 +9,7 @@ import io.swarmdns.zone.answer.ResponderSettings;
 import io.swarmdns.zone.check.ZoneFileLoader;
 import io.swarmdns.zone.limit.RateLimiting;
 import io.swarmdns.zone.limit.RateLimits;
+import io.swarmdns.zone.limit.RatePolicy;
 import io.swarmdns.zone.limit.RateTable;
 import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.name.DomainName;
@@ -111,7 +112,10 @@ public class ResponderBenchmark {
           like.anyInFull(),
           like.keepaliveTenths(),
           like.cookies(),
-          new RateLimiting(limits, new RateTable(RATE_TABLE_BYTES)));
+          new RateLimiting(
+              limits,
+              new RatePolicy(0, 0, RatePolicy.Mode.ENFORCE),
+              new RateTable(RATE_TABLE_BYTES)));
     }
   }
 

@@ -8,6 +8,7 @@ import io.swarmdns.zone.check.ZoneFileLoader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.EditSigner;
 import io.swarmdns.zone.sign.KeyData;
 import io.swarmdns.zone.sign.SignatureTimes;
@@ -163,7 +164,7 @@ final class SwarmdnsSigner {
       byte[] address = ByteBuffer.allocate(Integer.BYTES).putInt(random.nextInt()).array();
       var owner = DomainName.parse("h" + random.nextInt(zone.hosts()) + "." + origin);
       var edit = new EditOperation.SetRRset(owner, RrType.A, TTL_SECONDS, List.of(address));
-      commit(new ZoneChange.Update(origin, List.of(edit)));
+      commit(new ZoneChange.Update(ZoneId.of(origin), List.of(edit)));
     }
     double took = (System.nanoTime() - startNanos) / 1e9;
     return String.format(

@@ -114,7 +114,7 @@ public final class FileBackupScheduler {
     var name = ObjectName.ofFiles(context.name(), saved.getSequence());
     var objects =
         new ArrayList<>(
-            new StoredContents().point(vault.read(name, ObjectName.POINT_BYTES_MAX)).objects());
+            StoredContents.point(vault.read(name, ObjectName.POINT_BYTES_MAX)).objects());
     objects.add(name);
     var copies = holders.fileReplicator(options.copies());
     var next = saved.toBuilder();

@@ -30,8 +30,7 @@ public record KnownPool(String label, Pool pool, boolean isHidden) {
             .toList();
     return new KnownPool(
         label,
-        new Pool(pool.name(), targets, pool.check(), pool.minimum(), pool.mode())
-            .with(pool.details()),
+        new Pool(pool.name(), targets, pool.check(), pool.minimum(), pool.mode(), pool.details()),
         isHidden);
   }
 

@@ -42,10 +42,6 @@ final class NodeLifecycle {
     listeners.add(listener);
   }
 
-  NodeState state() {
-    return state;
-  }
-
   /// Whether the node has caught up with the log.
   boolean isCurrent() {
     return state == NodeState.READY || state == NodeState.DRAINING;

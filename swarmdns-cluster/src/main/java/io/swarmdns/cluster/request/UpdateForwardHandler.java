@@ -67,7 +67,7 @@ public final class UpdateForwardHandler {
     }
     byte[] message = request.message();
     try {
-      local.checkAcl(UpdateMessage.of(message), requester, zone);
+      local.checkAcl(UpdateMessage.of(message, zone.id().view()), requester, zone);
     } catch (UpdateRefused e) {
       return Optional.empty(); // the normal handler rejects the UPDATE
     }

@@ -92,7 +92,7 @@ public record UpdateHandler(
   Result handle(UpdateRequest updateRequest, RequestedZone zone) throws InterruptedException {
     UpdateMessage update;
     try {
-      update = UpdateMessage.of(updateRequest.withoutTsig);
+      update = UpdateMessage.of(updateRequest.withoutTsig, zone.id().view());
       // Check the ACL first, so that an unauthorized client cannot learn whether the zone exists.
       checkAcl(update, updateRequest.requester, zone);
     } catch (UpdateRefused e) {
@@ -106,11 +106,7 @@ public record UpdateHandler(
     var group = fence.isPresent() ? Optional.of(groupOf(fence.get())) : localGroup(zone.id());
     return group.isEmpty()
         ? notHeld(zone.id()).duringMove()
-        : submit(
-            updateRequest,
-            update.inZone(zone.id()),
-            group.get(),
-            zone.resolver().settings().order().applied());
+        : submit(updateRequest, update, group.get(), zone.resolver().settings().order().applied());
   }
 
   /// Returns a fence with the current position of this node.
@@ -174,7 +170,7 @@ public record UpdateHandler(
     new UpdateAclCheck(
             zone.acl(),
             owner -> group.map(it -> it.store().types(zone.id(), owner)).orElse(List.of()))
-        .check(update.inZone(zone.id()), requester);
+        .check(update, requester);
     var obstacle = new UpdateTarget(zone).obstacle(update);
     if (obstacle.isPresent()) {
       throw new UpdateRefused(Rcode.REFUSED, obstacle.get());

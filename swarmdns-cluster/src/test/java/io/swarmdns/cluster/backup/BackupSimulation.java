@@ -6,23 +6,25 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.backup.archive.Epoch;
 import io.swarmdns.backup.archive.GroupHistory;
-import io.swarmdns.backup.archive.StoredContents;
-import io.swarmdns.backup.care.Completion;
 import io.swarmdns.backup.care.Pace;
+import io.swarmdns.backup.care.VaultVerifier;
+import io.swarmdns.backup.vault.BackupAges;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.JoinedVault;
 import io.swarmdns.backup.vault.Keeping;
 import io.swarmdns.backup.vault.ObjectName;
-import io.swarmdns.backup.vault.Retention;
+import io.swarmdns.backup.vault.RetentionPolicy;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.cluster.backup.journal.JournalledGroup;
 import io.swarmdns.cluster.backup.restore.RestoreProbe;
 import io.swarmdns.proto.SavedGroup;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.raft.log.CommittedEntries;
+import io.swarmdns.testkit.time.AlwaysTrustedClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -83,12 +85,16 @@ final class BackupSimulation implements AutoCloseable {
     outbox = new DirectoryVault(directory.resolve("outbox"));
     epoch =
         Epoch.begin(
-            outbox, TestBackups.SIGNER, List.of(TestBackups.ALICE.recipient()), new SecureRandom());
+            outbox,
+            TestBackups.SIGNER,
+            List.of(TestBackups.ALICE.recipient()),
+            List.of(),
+            new SecureRandom());
     for (int i = 0; i <= SHARED; i++) {
       vaults.add(new DirectoryVault(directory.resolve("vault" + i)));
     }
     group.format = FeatureLevel.CURRENT;
-    // Retention compares this clock with the files' real times.
+
     group.nowMillis = Instant.parse("2200-01-01T00:00:00Z").toEpochMilli();
     change();
     backUp(SavedGroup.Fork.getDefaultInstance());
@@ -287,18 +293,36 @@ final class BackupSimulation implements AutoCloseable {
     mayHaveGap = true;
   }
 
-  private void expire() throws IOException {
+  private void expire() throws IOException, InterruptedException {
     steps.add("expiry");
     group.nowMillis += Duration.ofDays(1L << random.nextInt(7)).toMillis();
     for (var vault : vaults) {
-      Retention.look(vault, KEEPING, new StoredContents(), group.nowMillis / 1000).apply();
+      // Retention keeps an unreferenced object for a day, by the real time of its file.
+      for (var name : vault.list("")) {
+        Files.setLastModifiedTime(vault.directory().resolve(name.text()), FileTime.fromMillis(0));
+      }
+      verify(vault, List.of(), Set.of(VaultVerifier.Step.PRUNE));
     }
   }
 
   private void repair() throws IOException, InterruptedException {
     steps.add("repair");
-    new Completion(vaults.get(leader), reachable().vaults(), SIGNER, new Pace(Integer.MAX_VALUE))
-        .inherit(0, KEEPING, group.nowMillis / 1000);
+    verify(vaults.get(leader), reachable().vaults(), Set.of());
+  }
+
+  private void verify(
+      DirectoryVault vault, List<Vault> others, Set<VaultVerifier.Step> optionalSteps)
+      throws IOException, InterruptedException {
+    var now = AlwaysTrustedClock.trustedAt(group.nowMillis);
+    var policy = new RetentionPolicy(KEEPING, new BackupAges(now.millis(), now, (_, date) -> date));
+    var sources = new TreeMap<String, Vault>();
+    for (var other : others) {
+      sources.put("vault" + sources.size(), other);
+    }
+    var task =
+        new VaultVerifier.Task(Map.of(), _ -> true, Optional.of(policy), sources, optionalSteps);
+    var report = new VaultVerifier(vault, SIGNER, new Pace(Integer.MAX_VALUE)).run(task);
+    assertEquals(Optional.empty(), report.pruning().failure(), steps::toString);
   }
 
   private JoinedVault reachable() {

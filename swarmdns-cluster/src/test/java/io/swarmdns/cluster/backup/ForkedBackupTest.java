@@ -51,7 +51,11 @@ class ForkedBackupTest {
     vault = new DirectoryVault(directory);
     epoch =
         Epoch.begin(
-            vault, TestBackups.SIGNER, List.of(TestBackups.ALICE.recipient()), new SecureRandom());
+            vault,
+            TestBackups.SIGNER,
+            List.of(TestBackups.ALICE.recipient()),
+            List.of(),
+            new SecureRandom());
   }
 
   @AfterEach

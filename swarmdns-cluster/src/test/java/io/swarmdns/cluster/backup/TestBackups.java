@@ -8,6 +8,8 @@ import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.backup.vault.PointDates;
+import io.swarmdns.proto.Lineage;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
@@ -23,13 +25,21 @@ public final class TestBackups {
 
   public static ObjectName save(DirectoryVault vault, PointSigner signer, int group, long sequence)
       throws IOException {
-    var epoch = Epoch.begin(vault, signer, List.of(ALICE.recipient()), RANDOM);
+    var epoch = Epoch.begin(vault, signer, List.of(ALICE.recipient()), List.of(), RANDOM);
     try (var writer = new ArchiveWriter(vault, epoch, RANDOM)) {
       writer.begin("stream");
       writer.write(new byte[1000]);
       var state =
-          new Points.State(group, sequence, ByteString.EMPTY, sequence, 1, 1000L * sequence);
-      Points.add(vault, epoch, state, writer.finish(), signer);
+          new Points.State(
+              group, sequence, ByteString.EMPTY, sequence, 1, 1000L * sequence, List.of(group));
+      Points.add(
+          vault,
+          epoch,
+          state,
+          Lineage.getDefaultInstance(),
+          PointDates.NONE,
+          writer.finish(),
+          signer);
     }
     return ObjectName.ofPoint(group, sequence);
   }

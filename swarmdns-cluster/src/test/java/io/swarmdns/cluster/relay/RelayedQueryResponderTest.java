@@ -9,8 +9,8 @@ import io.swarmdns.zone.answer.QueryCounters;
 import io.swarmdns.zone.answer.QueryTap;
 import io.swarmdns.zone.answer.Responder;
 import io.swarmdns.zone.answer.ResponderSettings;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Freshness;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneStore;
@@ -49,8 +49,8 @@ class RelayedQueryResponderTest {
 
   @Test
   void aPeerCannotRelayAQueryForARestrictedZone() throws IOException {
-    served.placed(Map.of(DomainName.parse(ZONE), 1));
-    served.restrict(Set.of(DomainName.parse(ZONE)));
+    served.placeZones(Map.of(ZoneId.ofOrigin(ZONE), 1));
+    served.restrictZones(Set.of(ZoneId.ofOrigin(ZONE)));
     try (var ofPeers = RelayedQueryResponder.ofPeers(engine());
         var checked = new RelayedQueryResponder(engine())) {
       assertEquals(Rcode.REFUSED, rcode(query(ofPeers)));
@@ -60,7 +60,7 @@ class RelayedQueryResponderTest {
 
   @Test
   void onlyAPeerIsToldToTryAnotherNode() throws IOException {
-    served.placed(Map.of(DomainName.parse(ZONE), 1));
+    served.placeZones(Map.of(ZoneId.ofOrigin(ZONE), 1));
     try (var ofPeers = RelayedQueryResponder.ofPeers(engine());
         var checked = new RelayedQueryResponder(engine())) {
       assertInstanceOf(Outcome.NotHere.class, query(ofPeers));

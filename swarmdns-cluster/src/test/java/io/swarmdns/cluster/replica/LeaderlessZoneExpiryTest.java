@@ -6,7 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.swarmdns.testkit.wire.UdpClient;
 import io.swarmdns.transport.Frontends;
 import io.swarmdns.transport.core.FrontendOptions;
+import io.swarmdns.transport.core.HttpOptions;
+import io.swarmdns.transport.core.IoTransport;
+import io.swarmdns.transport.core.MessageTap;
+import io.swarmdns.transport.core.ProxyOptions;
 import io.swarmdns.transport.core.Relay;
+import io.swarmdns.transport.core.StreamOptions;
+import io.swarmdns.transport.core.TlsOptions;
+import io.swarmdns.transport.core.UdpOptions;
 import io.swarmdns.zone.answer.Responder;
 import io.swarmdns.zone.answer.ResponderSettings;
 import io.swarmdns.zone.check.ZoneTextLoader;
@@ -23,6 +30,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,8 +111,9 @@ class LeaderlessZoneExpiryTest {
     var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     try (var frontends =
             Frontends.start(
-                FrontendOptions.on(loopback).withEventLoops(1),
+                options(loopback),
                 () -> new Responder(store, ResponderSettings.DEFAULT),
+                () -> new MessageTap() {},
                 Relay.NONE,
                 () -> {});
         var client =
@@ -136,5 +145,24 @@ class LeaderlessZoneExpiryTest {
     expiry.update(false);
     load(SHORT, "3601");
     assertEquals(List.of(NONE, SHORT), store.expiredZones());
+  }
+
+  private static FrontendOptions options(InetSocketAddress address) {
+    var timeout = Duration.ofSeconds(10);
+    return new FrontendOptions(
+        List.of(address),
+        IoTransport.AUTO,
+        1,
+        new UdpOptions(16 << 20, 4 << 20, true, List.of(), true),
+        new StreamOptions(100, 100, 32, 64, timeout, 0, 64 << 10, 1 << 20),
+        new TlsOptions(
+            List.of(),
+            new TlsOptions.SelfSigned("localhost"),
+            TlsOptions.Engine.AUTO,
+            timeout,
+            timeout),
+        new HttpOptions(List.of(), Optional.empty(), List.of(), List.of()),
+        List.of(),
+        new ProxyOptions(List.of(), List.of()));
   }
 }

@@ -9,11 +9,13 @@ import io.swarmdns.zone.answer.Batch.Transport;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class MoveRetriesTest {
   private static final ClientMessage UPDATE =
-      new ClientMessage(new byte[12], new ClientAddress(Transport.UDP, 0, 1, 4000));
+      new ClientMessage(
+          new byte[12], new ClientAddress(Transport.UDP, 0, 1, 4000, "", 0, 0, Optional.empty()));
 
   /// Returns whether each attempt could be repeated, for a move that lasts for some attempts.
   private static List<Boolean> attempts(MoveRetries retries, int duringMove)

@@ -165,7 +165,8 @@ class RequestForwarderTest {
       throws InterruptedException {
     var message =
         new ClientMessage(
-            HexFormat.of().parseHex(hex), new ClientAddress(Transport.TCP, 0, 1, 4000));
+            HexFormat.of().parseHex(hex),
+            new ClientAddress(Transport.TCP, 0, 1, 4000, "", 0, 0, Optional.empty()));
     return forwarder.forward(
         ZONE, 1, List.of(holders), message, response -> rcodes.add((int) response[3]));
   }

@@ -46,7 +46,8 @@ import org.xbill.DNS.Update;
 
 class UpdateForwardHandlerTest {
   private static final String ZONE = "example.";
-  private static final ClientAddress CLIENT = new ClientAddress(Transport.TCP, 0, 1, 4000);
+  private static final ClientAddress CLIENT =
+      new ClientAddress(Transport.TCP, 0, 1, 4000, "", 0, 0, Optional.empty());
 
   private final Update update = new Update(Name.fromConstantString(ZONE));
   private final PrimarySource.Builder source = PrimarySource.newBuilder();

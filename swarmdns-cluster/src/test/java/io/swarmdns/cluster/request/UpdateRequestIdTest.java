@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 class UpdateRequestIdTest {
   private static final byte[] ADD = {1};
   private static final byte[] DELETE = {2};
-  private static final ClientAddress UDP = new ClientAddress(Transport.UDP, 0, 1, 4000);
+  private static final ClientAddress UDP =
+      new ClientAddress(Transport.UDP, 0, 1, 4000, "", 0, 0, Optional.empty());
 
   private Optional<HistoryRecord> lastChange = Optional.empty();
 
@@ -42,12 +43,18 @@ class UpdateRequestIdTest {
 
   @Test
   void anotherAddressPortOrTransportIsANewRequest() {
-    var tcp = new ClientAddress(Transport.TCP, 0, 1, 4000);
+    var tcp = new ClientAddress(Transport.TCP, 0, 1, 4000, "", 0, 0, Optional.empty());
     var first = apply(new ClientMessage(ADD, UDP));
     assertNotEquals(
-        first, id(new ClientMessage(ADD, new ClientAddress(Transport.UDP, 0, 2, 4000))));
+        first,
+        id(
+            new ClientMessage(
+                ADD, new ClientAddress(Transport.UDP, 0, 2, 4000, "", 0, 0, Optional.empty()))));
     assertNotEquals(
-        first, id(new ClientMessage(ADD, new ClientAddress(Transport.UDP, 0, 1, 4001))));
+        first,
+        id(
+            new ClientMessage(
+                ADD, new ClientAddress(Transport.UDP, 0, 1, 4001, "", 0, 0, Optional.empty()))));
 
     var overTcp = apply(new ClientMessage(ADD, tcp));
     assertNotEquals(first, overTcp);

@@ -126,7 +126,15 @@ class NodeStatisticsTest {
         responder
             .answer(
                 message.array(),
-                new ClientAddress(Batch.Transport.TCP, 0, 0xffff_0a00_0000L + host * 256L, 1053),
+                new ClientAddress(
+                    Batch.Transport.TCP,
+                    0,
+                    0xffff_0a00_0000L + host * 256L,
+                    1053,
+                    "",
+                    0,
+                    0,
+                    Optional.empty()),
                 Optional.empty())
             .isPresent());
   }

@@ -23,12 +23,10 @@ import java.util.concurrent.TimeUnit;
 public final class LocalControlServer implements AutoCloseable {
   private final OwnerSocket server;
   private final EventLoopGroup loops;
-  private final Path socket;
 
-  private LocalControlServer(OwnerSocket server, EventLoopGroup loops, Path socket) {
+  private LocalControlServer(OwnerSocket server, EventLoopGroup loops) {
     this.server = server;
     this.loops = loops;
-    this.socket = socket;
   }
 
   /// Listens on the socket. Replaces a stale socket file left by a terminated process.
@@ -58,7 +56,7 @@ public final class LocalControlServer implements AutoCloseable {
                           services,
                           new ChannelCounters())
                       ::close);
-      return new LocalControlServer(server, loops, socket);
+      return new LocalControlServer(server, loops);
     } catch (IOException e) {
       stop(loops);
       throw e;
@@ -67,10 +65,6 @@ public final class LocalControlServer implements AutoCloseable {
 
   private static void stop(EventLoopGroup loops) {
     var unused = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
-  }
-
-  public Path socket() {
-    return socket;
   }
 
   @Override

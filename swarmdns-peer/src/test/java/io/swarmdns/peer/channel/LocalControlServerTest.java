@@ -71,8 +71,7 @@ class LocalControlServerTest {
   @Test
   void onlyTheOwnerCanOpenTheSocket() throws IOException {
     Path socket = directory.resolve("control.sock");
-    try (LocalControlServer server = LocalControlServer.start(socket, trust, whoAmI())) {
-      assertEquals(socket, server.socket());
+    try (var _ = LocalControlServer.start(socket, trust, whoAmI())) {
       assertEquals(
           "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(socket)));
       assertEquals("LocalOwner", call(socket));
@@ -93,8 +92,8 @@ class LocalControlServerTest {
     assertTrue(
         String.valueOf(refused.getMessage()).contains("another process is already listening"));
     other.close();
-    try (LocalControlServer server = LocalControlServer.start(socket, trust, whoAmI())) {
-      assertEquals("LocalOwner", call(server.socket()));
+    try (var _ = LocalControlServer.start(socket, trust, whoAmI())) {
+      assertEquals("LocalOwner", call(socket));
     }
   }
 

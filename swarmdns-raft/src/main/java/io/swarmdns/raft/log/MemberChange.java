@@ -50,10 +50,6 @@ public sealed interface MemberChange {
     public Replace {
       requireVote(successor, vote);
     }
-
-    public Replace(String peerId, String successor) {
-      this(peerId, successor, LogMember.Vote.VOTER);
-    }
   }
 
   /// Atomically demotes a voter or witness and promotes a non-voting member, so the number of votes
@@ -63,10 +59,6 @@ public sealed interface MemberChange {
   record Swap(String peerId, String successor, LogMember.Vote vote) implements MemberChange {
     public Swap {
       requireVote(successor, vote);
-    }
-
-    public Swap(String peerId, String successor) {
-      this(peerId, successor, LogMember.Vote.VOTER);
     }
   }
 

@@ -53,17 +53,12 @@ public final class RatisRecovery {
   /// Rewrites the log's configuration so that `survivor` is the only member. The node must be
   /// stopped.
   ///
+  /// @param source supplies entries that the survivor applies before any new change. A repeated
+  ///   call appends no entries if an earlier call was completed and the node has not run since,
+  ///   unless `damage` is [Damage#CUT]
   /// @throws IOException if the node is running or a write fails; the log is then either unchanged
   ///   or preserved in a copy
   /// @throws LogLostException if the log is too corrupt to recover
-  public static Outcome makeOnlyVoter(Path root, UUID group, LogMember survivor, Damage damage)
-      throws IOException {
-    return makeOnlyVoter(root, group, survivor, damage, List::of);
-  }
-
-  /// Like [#makeOnlyVoter(Path, UUID, LogMember, Damage)], but first appends entries to the log, so
-  /// that the survivor applies them before any new change. A repeated call appends no entries if an
-  /// earlier call was completed and the node has not run since, unless `damage` is [Damage#CUT].
   public static Outcome makeOnlyVoter(
       Path root, UUID group, LogMember survivor, Damage damage, EntrySource source)
       throws IOException {

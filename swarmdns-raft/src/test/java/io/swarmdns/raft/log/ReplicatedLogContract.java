@@ -527,7 +527,7 @@ public abstract class ReplicatedLogContract {
     assertEquals(Vote.VOTER, voteOf(leader, "spare"));
     change(leader, new MemberChange.Demote("spare"));
     assertEquals(Vote.LISTENER, voteOf(leader, "spare"));
-    change(leader, new MemberChange.Replace(others.getFirst(), "spare"));
+    change(leader, new MemberChange.Replace(others.getFirst(), "spare", LogMember.Vote.VOTER));
     assertEquals(Vote.VOTER, voteOf(leader, "spare"));
     assertFalse(memberIds(leader).contains(others.getFirst()));
     cluster.await(
@@ -552,7 +552,7 @@ public abstract class ReplicatedLogContract {
             new MemberChange.Demote(leader),
             new MemberChange.Remove(leader),
             new MemberChange.Remove("nobody"),
-            new MemberChange.Replace(other, "nobody"),
+            new MemberChange.Replace(other, "nobody", LogMember.Vote.VOTER),
             new MemberChange.Add(new LogMember(other, "127.0.0.1", 1, Vote.LISTENER)));
     for (var change : refused) {
       assertInstanceOf(

@@ -265,7 +265,7 @@ final class RatisDamageTest {
     RatisLog.moveAside(cluster.node(broken).options);
     var listener = cluster.join(broken + "-again");
     cluster.change(new MemberChange.Add(listener));
-    cluster.change(new MemberChange.Replace(broken, listener.peerId()));
+    cluster.change(new MemberChange.Replace(broken, listener.peerId(), LogMember.Vote.VOTER));
     cluster.propose("after");
     cluster.await("all entries are applied", () -> cluster.machine(listener.peerId()).size() == 21);
     assertEquals(3, cluster.log(cluster.leader()).members().size());
@@ -292,7 +292,7 @@ final class RatisDamageTest {
     cluster.stop(lost);
     var listener = cluster.joinInPlaceOf(lost, "again");
     cluster.change(new MemberChange.Add(listener));
-    cluster.change(new MemberChange.Replace(lost, "again"));
+    cluster.change(new MemberChange.Replace(lost, "again", LogMember.Vote.VOTER));
     cluster.propose("after");
     int all = entries + 1;
     cluster.await("all entries are applied", () -> cluster.machine("again").size() == all);
@@ -401,7 +401,8 @@ final class RatisDamageTest {
     Files.write(log.configuration(), new byte[0]);
     var lost = assertThrows(LogLostException.class, () -> RatisLog.restart(options, machine));
     assertTrue(String.valueOf(lost.getMessage()).contains("the membership file"), lost.toString());
-    RatisRecovery.makeOnlyVoter(options.directory(), options.group(), self, Damage.REFUSED);
+    RatisRecovery.makeOnlyVoter(
+        options.directory(), options.group(), self, Damage.REFUSED, List::of);
     try (var opened = RatisLog.restart(options, machine)) {
       cluster.await(
           "the recovered node is the leader", () -> opened.status().role() == LogRole.LEADER);
@@ -612,12 +613,13 @@ final class RatisDamageTest {
         IOException.class,
         () ->
             RatisRecovery.makeOnlyVoter(
-                options.directory(), options.group(), survivor, Damage.REFUSED));
+                options.directory(), options.group(), survivor, Damage.REFUSED, List::of));
     for (var id : List.of("n0", "n1", "n2")) {
       cluster.kill(id);
     }
     var outcome =
-        RatisRecovery.makeOnlyVoter(options.directory(), options.group(), survivor, Damage.REFUSED);
+        RatisRecovery.makeOnlyVoter(
+            options.directory(), options.group(), survivor, Damage.REFUSED, List::of);
     assertEquals(2, outcome.forgotten().size());
     cluster.restart("n2");
     assertEquals("n2", cluster.leader());
@@ -667,7 +669,8 @@ final class RatisDamageTest {
   private RatisRecovery.Outcome recover(Damage damage) throws IOException {
     var options = cluster.node("n0").options;
     var self = new LogMember("n0", "127.0.0.1", options.port(), Vote.VOTER);
-    return RatisRecovery.makeOnlyVoter(options.directory(), options.group(), self, damage);
+    return RatisRecovery.makeOnlyVoter(
+        options.directory(), options.group(), self, damage, List::of);
   }
 
   @Test

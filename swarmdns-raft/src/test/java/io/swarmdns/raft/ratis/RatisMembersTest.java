@@ -239,8 +239,8 @@ final class RatisMembersTest {
   static Stream<MemberChange> changes() {
     return Stream.of(
         new MemberChange.Demote("n2"),
-        new MemberChange.Replace("n2", "n3"),
-        new MemberChange.Swap("n2", "n3"));
+        new MemberChange.Replace("n2", "n3", LogMember.Vote.VOTER),
+        new MemberChange.Swap("n2", "n3", LogMember.Vote.VOTER));
   }
 
   @ParameterizedTest

@@ -166,7 +166,7 @@ final class StandaloneSessionTest {
     log.close();
     int port = FreePort.choose();
     var self = new LogMember(SELF, "127.0.0.1", port, Vote.VOTER);
-    RatisRecovery.makeOnlyVoter(directory, group, self, RatisRecovery.Damage.REFUSED);
+    RatisRecovery.makeOnlyVoter(directory, group, self, RatisRecovery.Damage.REFUSED, List::of);
     options = options(port);
     restart();
     Poll.until(

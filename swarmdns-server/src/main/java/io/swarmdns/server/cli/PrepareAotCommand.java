@@ -132,11 +132,11 @@ public final class PrepareAotCommand implements Callable<Integer> {
   }
 
   private static void edit(ZoneStore store) {
-    var origin = DomainName.parse(ORIGIN);
+    var zone = ZoneId.ofOrigin(ORIGIN);
     for (int i = 0; i < EDITS; i++) {
       var owner = DomainName.parse((i % 5 == 0 ? "x" : "n") + i + "." + ORIGIN);
       var edit = new RRsetEdit(owner, RrType.A, TTL_SECONDS, List.of(new byte[] {10, 0, 0, 1}));
-      if (store.commit(List.of(new ZoneChange.Edit(origin, List.of(edit))))
+      if (store.commit(List.of(new ZoneChange.Edit(zone, List.of(edit))))
           instanceof Commit.Refused refused) {
         throw new IllegalStateException(
             "a change to the training zone was rejected: " + refused.errors());

@@ -86,7 +86,7 @@ final class ResponderSettingsFactory {
             section.allPerSecond(),
             section.handshakesPerSecond(),
             section.dryRun() ? RatePolicy.Mode.COUNT_ONLY : RatePolicy.Mode.ENFORCE);
-    return new RateLimiting(limits(section), table.with(policy));
+    return new RateLimiting(limits(section), policy, table);
   }
 
   private static RateLimits limits(RateLimitSection section) {

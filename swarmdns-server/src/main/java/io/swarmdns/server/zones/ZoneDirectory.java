@@ -64,11 +64,6 @@ public final class ZoneDirectory {
     return inventory;
   }
 
-  /// Like [#load(Predicate)], but reads the files of all zones.
-  public LoadReport load() throws InterruptedException {
-    return load(_ -> false);
-  }
-
   /// Loads new and changed zone files, and removes the zones whose files were deleted. Zones are
   /// published progressively during the load. Problems are logged as they are found.
   ///

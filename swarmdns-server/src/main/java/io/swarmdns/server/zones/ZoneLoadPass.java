@@ -122,8 +122,7 @@ final class ZoneLoadPass {
       if (known.isUpToDate(file)) {
         try {
           var version =
-              ZoneVersion.ofImage(
-                  zone.region(), zone.address(), zone.length(), file.zone().requireDefaultView());
+              ZoneVersion.ofImage(zone.region(), zone.address(), zone.length(), file.zone());
           return Optional.of(new Restored(file.zone(), version, known));
         } catch (IllegalArgumentException e) {
           LOG.warn(
@@ -283,10 +282,7 @@ final class ZoneLoadPass {
     if (zones.isEmpty()) {
       return;
     }
-    store.commitInTurn(
-        zones.stream()
-            .<ZoneChange>map(zone -> new ZoneChange.Remove(zone.requireDefaultView()))
-            .toList());
+    store.commitInTurn(zones.stream().<ZoneChange>map(ZoneChange.Remove::new).toList());
     zones.forEach(known::remove);
     builder.removed(zones.size());
   }

@@ -1,4 +1,4 @@
-/// Checks that the libraries and the protobuf schema stay compatible with their releases.
+/// Checks that the protobuf schema stays compatible with its releases.
 @NullMarked
 package io.swarmdns.server.compatibility;
 

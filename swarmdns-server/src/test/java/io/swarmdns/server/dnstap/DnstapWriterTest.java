@@ -27,7 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class DnstapWriterTest {
   private static final int MESSAGES = 50_000;
-  private static final ClientAddress CLIENT = new ClientAddress(Batch.Transport.UDP, 1, 2, 3);
+  private static final ClientAddress CLIENT =
+      new ClientAddress(Batch.Transport.UDP, 1, 2, 3, "", 0, 0, Optional.empty());
 
   private final LongAdder written = new LongAdder();
   private final LongAdder failed = new LongAdder();

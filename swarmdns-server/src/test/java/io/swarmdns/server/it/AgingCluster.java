@@ -309,7 +309,7 @@ public final class AgingCluster implements AutoCloseable {
     var past = new ArrayList<ObjectName>();
     for (var name : points(externalVault())) {
       try {
-        var dates = new StoredContents().dates(open(externalVault()).read(name, 1 << 20));
+        var dates = StoredContents.dates(open(externalVault()).read(name, 1 << 20));
         if (dates.calendarMillis(name) <= now().plusSeconds(60).toEpochMilli()) {
           past.add(name);
         }

@@ -27,7 +27,7 @@ class ZoneTotalsTest {
   private void put(String origin, int serial, int addresses) {
     var name = DomainName.parse(origin);
     byte[] owner = name.wire();
-    try (var builder = new ZoneBuilder(name, hasher)) {
+    try (var builder = new ZoneBuilder(ZoneId.of(name), hasher)) {
       // MNAME and RNAME are the root name; the next four bytes are the serial
       byte[] soa = new byte[22];
       soa[5] = (byte) serial;
@@ -49,7 +49,7 @@ class ZoneTotalsTest {
         new ZoneSummary(
             2, 0, 3, 10, Map.of(ZoneId.ofOrigin("a.test"), 7L, ZoneId.ofOrigin("b.test"), 2L)),
         totals.get());
-    store.commit(List.of(new ZoneChange.Remove(DomainName.parse("b.test"))));
+    store.commit(List.of(new ZoneChange.Remove(ZoneId.ofOrigin("b.test"))));
     assertEquals(new ZoneSummary(1, 0, 3, 4, Map.of(ZoneId.ofOrigin("a.test"), 7L)), totals.get());
   }
 

@@ -17,6 +17,7 @@ import io.swarmdns.zone.answer.ResponderSettings;
 import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneValidator;
@@ -147,7 +148,7 @@ class QueryLogTest {
   void aRelayedQueryIsLoggedAsRelayed() throws IOException {
     log.apply(settings(List.of(), List.of()));
     var zones = new ServedZones(new ZoneStore(new NameHash(123), ZoneValidator.NONE));
-    zones.placed(Map.of(DomainName.parse("test"), 1));
+    zones.placeZones(Map.of(ZoneId.ofOrigin("test"), 1));
     var batch = batch(CLIENT_1, "a.test");
     batch.offer(1);
     try (var responder =

@@ -8,6 +8,7 @@ import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.DueSignatures;
 import io.swarmdns.zone.sign.EditSigner;
 import io.swarmdns.zone.sign.SigningPlan;
@@ -92,7 +93,7 @@ final class RandomSignedZone {
   private ZoneVersion loaded(String text) {
     var loaded =
         new ZoneTextLoader(store.hasher(), InstantSource.system())
-            .load(TextSource.of("seed " + seed, text), origin, _ -> {});
+            .load(TextSource.of("seed " + seed, text), ZoneId.of(origin), _ -> {});
     return loaded
         .version()
         .orElseThrow(() -> new AssertionError(seed + " " + loaded.problems().list()));
@@ -119,7 +120,7 @@ final class RandomSignedZone {
   /// one for large zones.
   private void signInitially() {
     if (random.nextBoolean()) {
-      commitOrFail(new ZoneChange.Sign(origin, List.of(), /* isAnew= */ true));
+      commitOrFail(new ZoneChange.Sign(ZoneId.of(origin), List.of(), /* isAnew= */ true));
     } else {
       commitOrFail(new ZoneChange.Replace(fullyResigned()));
     }
@@ -127,14 +128,14 @@ final class RandomSignedZone {
 
   /// Returns a new image of the zone, signed from scratch.
   private ZoneVersion fullyResigned() {
-    try (var zone = store.lease(origin).orElseThrow()) {
+    try (var zone = store.lease(ZoneId.of(origin)).orElseThrow()) {
       var version = zone.get();
       return WholeSigner.sign(version, version.serial(), plan, store.hasher(), Runnable::run);
     }
   }
 
   ZoneRRsets content() {
-    try (var zone = store.lease(origin).orElseThrow()) {
+    try (var zone = store.lease(ZoneId.of(origin)).orElseThrow()) {
       return ZoneRRsets.of(zone.get());
     }
   }
@@ -156,7 +157,7 @@ final class RandomSignedZone {
     other.release();
     for (int i = 0; i < edits; i++) {
       switch (random.nextInt(40)) {
-        case 0 -> store.fold(origin);
+        case 0 -> store.fold(ZoneId.of(origin));
         case 1 -> rollKeys();
         case 2 -> replaceChain();
         default -> editOnce(donor);
@@ -175,7 +176,8 @@ final class RandomSignedZone {
       }
     }
     removeOrphanDs(present, edits);
-    if (commit(new ZoneChange.Edit(origin, List.copyOf(edits.values()))) instanceof Commit.Done) {
+    if (commit(new ZoneChange.Edit(ZoneId.of(origin), List.copyOf(edits.values())))
+        instanceof Commit.Done) {
       committed++;
     } else {
       refused++;
@@ -253,13 +255,13 @@ final class RandomSignedZone {
   private void resignDue() {
     var due = due();
     while (!due.isEmpty()) {
-      commitOrFail(new ZoneChange.Sign(origin, due, /* isAnew= */ false));
+      commitOrFail(new ZoneChange.Sign(ZoneId.of(origin), due, /* isAnew= */ false));
       due = due();
     }
   }
 
   private List<DomainName> due() {
-    try (var zone = store.lease(origin).orElseThrow()) {
+    try (var zone = store.lease(ZoneId.of(origin)).orElseThrow()) {
       return DueSignatures.in(zone.get(), plan, DUE_MAX).names();
     }
   }

@@ -8,6 +8,7 @@ import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.EditOperation;
 import io.swarmdns.zone.store.Placeholders;
 import io.swarmdns.zone.store.ServedZones;
@@ -40,7 +41,7 @@ class PlaceholderMonitorTest {
     var text = "@ 60 SOA %s kim 1 7200 900 1209600 60\n@ 60 NS %s\n".formatted(mname, server);
     var loaded =
         new ZoneTextLoader(hasher, InstantSource.system())
-            .load(TextSource.of("zone", text), origin, _ -> {});
+            .load(TextSource.of("zone", text), ZoneId.of(origin), _ -> {});
     store.commit(List.of(new ZoneChange.Replace(loaded.version().orElseThrow())));
   }
 
@@ -57,10 +58,10 @@ class PlaceholderMonitorTest {
     put(other, Placeholders.NAME, "ns.test.");
     assertEquals("zone a.test. (and 1 more)" + PROBLEM, warning());
 
-    store.commit(List.of(new ZoneChange.Dynamic(ZONE, ADD_SERVER)));
+    store.commit(List.of(new ZoneChange.Dynamic(ZoneId.of(ZONE), ADD_SERVER)));
     assertEquals("zone b.test." + PROBLEM, warning());
 
-    store.commit(List.of(new ZoneChange.Remove(other)));
+    store.commit(List.of(new ZoneChange.Remove(ZoneId.of(other))));
     assertEquals("", warning());
   }
 
@@ -68,7 +69,8 @@ class PlaceholderMonitorTest {
   void aTransferredChangeKeepsThePlaceholderOfThePrimaryServer() {
     put(ZONE, "ns.test.", Placeholders.NAME);
 
-    store.commit(List.of(new ZoneChange.Update(ZONE, ADD_SERVER, ZoneChange.Unsigning.NOT_OURS)));
+    store.commit(
+        List.of(new ZoneChange.Update(ZoneId.of(ZONE), ADD_SERVER, ZoneChange.Unsigning.NOT_OURS)));
 
     assertEquals("zone a.test." + PROBLEM, warning());
   }

@@ -67,7 +67,7 @@ public class SignatureMonitorTest {
             key,
             (int) day(beginDays).getEpochSecond(),
             (int) day(endDays).getEpochSecond());
-    try (var builder = new ZoneBuilder(name, hasher)) {
+    try (var builder = new ZoneBuilder(ZoneId.of(name), hasher)) {
       byte[] owner = name.wire();
       builder.record(owner, owner.length, RrType.SOA, 60, soa, 0, soa.length, 1);
       builder.record(owner, owner.length, RrType.RRSIG, 60, signature, 0, signature.length, 2);
@@ -99,7 +99,7 @@ public class SignatureMonitorTest {
     assertTrue(metrics().contains("swarmdns_signatures_zones{state=\"invalid\"} 1.0"));
     assertTrue(metrics().contains("swarmdns_signatures_zones{state=\"expiring\"} 1.0"));
 
-    store.commit(List.of(new ZoneChange.Remove(DomainName.parse("expired.test"))));
+    store.commit(List.of(new ZoneChange.Remove(ZoneId.ofOrigin("expired.test"))));
     assertEquals(
         "DNSSEC signatures of zone late.test. expire at 2027-01-03T00:00:00Z",
         warning(Settings.EMPTY, NOW));

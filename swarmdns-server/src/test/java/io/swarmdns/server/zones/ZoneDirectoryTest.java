@@ -50,7 +50,7 @@ class ZoneDirectoryTest {
           new ZoneDirectory(
               files(".zone"), 2, store, ZoneImageCache.open(null), InstantSource.system());
     }
-    return zones.load();
+    return zones.load(_ -> false);
   }
 
   private void write(String file, String text) throws IOException {
@@ -113,18 +113,18 @@ class ZoneDirectoryTest {
     var all =
         new ZoneDirectory(files("*"), 2, store, ZoneImageCache.open(null), InstantSource.system());
     assertEquals(ZoneFileInventory.LOADING, all.inventory());
-    all.load();
+    all.load(_ -> false);
     assertEquals(ZoneFileInventory.NONE, all.inventory(), "the directory is empty");
 
     write("good.example.zone", zone(1));
     write("typo.example.zone", zone(1) + "mail A 192.0.2.256\n");
     write("db.empty.example", "");
-    all.load();
+    all.load(_ -> false);
     var rejected = Set.of(ZoneId.ofOrigin("typo.example."), ZoneId.ofOrigin("empty.example."));
     assertEquals(new ZoneFileInventory(Status.COMPLETE, rejected), all.inventory());
 
     Files.move(directory, directory.resolveSibling(directory.getFileName() + "-away"));
-    all.load();
+    all.load(_ -> false);
     Files.move(directory.resolveSibling(directory.getFileName() + "-away"), directory);
     assertEquals(Status.INCOMPLETE, all.inventory().status());
   }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.zone.check.ZoneChecks;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.RRsetEdit;
 import io.swarmdns.zone.store.ZoneChange;
 import io.swarmdns.zone.store.ZoneStore;
@@ -56,7 +57,7 @@ final class ZoneImageCacheTest {
               store,
               cache,
               InstantSource.system());
-      var report = zones.load();
+      var report = zones.load(_ -> false);
       assertEquals(report.loaded() + report.unchanged(), store.current().size());
       then.accept(store);
       return report;
@@ -130,11 +131,11 @@ final class ZoneImageCacheTest {
       var edit =
           new RRsetEdit(
               DomainName.parse("new.a.test."), 1, 300, List.of(new byte[] {(byte) 192, 0, 2, 9}));
-      store.commit(List.of(new ZoneChange.Edit(origin, List.of(edit))));
-      store.fold(origin);
+      store.commit(List.of(new ZoneChange.Edit(ZoneId.of(origin), List.of(edit))));
+      store.fold(ZoneId.of(origin));
     });
     runNode(store -> {
-      try (var lease = store.lease(origin).orElseThrow()) {
+      try (var lease = store.lease(ZoneId.of(origin)).orElseThrow()) {
         assertEquals(1, lease.get().serial());
       }
     });

@@ -25,16 +25,6 @@ public record ClientAddress(
     long localHigh,
     long localLow,
     Optional<ResponseOptions> options) {
-  /// Creates the address of a client that sent its query to an unknown address of this node.
-  public ClientAddress(Batch.Transport transport, long high, long low, int port) {
-    this(transport, high, low, port, "");
-  }
-
-  /// Creates the address of a client that sent its query to an unknown address.
-  public ClientAddress(Batch.Transport transport, long high, long low, int port, String region) {
-    this(transport, high, low, port, region, 0, 0, Optional.empty());
-  }
-
   /// Returns the client's address. An IPv4-mapped address is returned as an IPv4 address.
   public InetAddress address() {
     return address(high, low);

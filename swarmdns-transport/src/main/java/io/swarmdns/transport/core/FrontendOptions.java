@@ -37,42 +37,8 @@ public record FrontendOptions(
     OptionRange.require("eventLoops", eventLoops, 1, EVENT_LOOPS_MAX);
   }
 
-  /// Returns the default options for the given addresses, without TLS.
-  public static FrontendOptions on(InetSocketAddress... listen) {
-    return new FrontendOptions(
-        List.of(listen),
-        IoTransport.AUTO,
-        Runtime.getRuntime().availableProcessors(),
-        UdpOptions.DEFAULTS,
-        StreamOptions.DEFAULTS,
-        TlsOptions.OFF,
-        HttpOptions.OFF,
-        List.of(),
-        ProxyOptions.OFF);
-  }
-
-  public FrontendOptions withTransport(IoTransport newTransport) {
-    return new FrontendOptions(
-        listen, newTransport, eventLoops, udp, streams, tls, https, quic, proxy);
-  }
-
-  public FrontendOptions withEventLoops(int newEventLoops) {
-    return new FrontendOptions(
-        listen, transport, newEventLoops, udp, streams, tls, https, quic, proxy);
-  }
-
   public FrontendOptions withStreams(StreamOptions newStreams) {
     return new FrontendOptions(
         listen, transport, eventLoops, udp, newStreams, tls, https, quic, proxy);
-  }
-
-  public FrontendOptions withTls(TlsOptions newTls) {
-    return new FrontendOptions(
-        listen, transport, eventLoops, udp, streams, newTls, https, quic, proxy);
-  }
-
-  public FrontendOptions withProxy(ProxyOptions newProxy) {
-    return new FrontendOptions(
-        listen, transport, eventLoops, udp, streams, tls, https, quic, newProxy);
   }
 }

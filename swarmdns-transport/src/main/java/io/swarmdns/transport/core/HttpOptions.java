@@ -19,9 +19,6 @@ public record HttpOptions(
     List<Prefix> allow,
     List<Prefix> proxies) {
 
-  public static final HttpOptions OFF =
-      new HttpOptions(List.of(), Optional.empty(), List.of(), List.of());
-
   /// Returns whether a connection from `peer` is accepted, that is, whether the peer is an allowed
   /// client or a trusted proxy.
   public boolean admits(InetAddress peer) {

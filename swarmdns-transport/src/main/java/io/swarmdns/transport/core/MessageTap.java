@@ -8,8 +8,6 @@ import io.swarmdns.zone.answer.Batch;
 ///
 /// The methods run on the event loop, and must not block, allocate or throw.
 public interface MessageTap {
-  MessageTap NONE = new MessageTap() {};
-
   /// The protocol between the client and the node.
   enum Protocol {
     UDP,

@@ -10,8 +10,6 @@ import java.util.List;
 ///   protocol
 /// @param proxies the networks that must send a [ProxyHeader] to those listeners
 public record ProxyOptions(List<InetSocketAddress> listeners, List<Network> proxies) {
-  public static final ProxyOptions OFF = new ProxyOptions(List.of(), List.of());
-
   /// Returns the proxies of a listener, given its address as configured.
   public TrustedProxies at(InetSocketAddress listener) {
     return listeners.contains(listener) ? new TrustedProxies(proxies) : TrustedProxies.NONE;

@@ -38,8 +38,6 @@ public record StreamOptions(
   public static final int WRITE_BUFFER_BYTES_MAX = 16 << 20;
   public static final int BUFFERS_BYTES_MIN = 1 << 20;
   public static final int BUFFERS_BYTES_MAX = 1 << 30;
-  public static final StreamOptions DEFAULTS =
-      new StreamOptions(10_000, 100, 32, 64, Duration.ofSeconds(10), 0, 64 << 10, 128 << 20);
 
   public StreamOptions {
     OptionRange.require("maxConnections", maxConnections, 1, CONNECTIONS_MAX);
@@ -63,53 +61,5 @@ public record StreamOptions(
         maxQueriesPerConnection,
         writeBufferBytes,
         buffersBytes);
-  }
-
-  public StreamOptions withMaxConnectionsPerClient(int newMax) {
-    return new StreamOptions(
-        maxConnections,
-        newMax,
-        clientPrefixBitsV4,
-        clientPrefixBitsV6,
-        idleTimeout,
-        maxQueriesPerConnection,
-        writeBufferBytes,
-        buffersBytes);
-  }
-
-  public StreamOptions withIdleTimeout(Duration newTimeout) {
-    return new StreamOptions(
-        maxConnections,
-        maxConnectionsPerClient,
-        clientPrefixBitsV4,
-        clientPrefixBitsV6,
-        newTimeout,
-        maxQueriesPerConnection,
-        writeBufferBytes,
-        buffersBytes);
-  }
-
-  public StreamOptions withMaxQueriesPerConnection(long newMax) {
-    return new StreamOptions(
-        maxConnections,
-        maxConnectionsPerClient,
-        clientPrefixBitsV4,
-        clientPrefixBitsV6,
-        idleTimeout,
-        newMax,
-        writeBufferBytes,
-        buffersBytes);
-  }
-
-  public StreamOptions withBuffersBytes(int newMax) {
-    return new StreamOptions(
-        maxConnections,
-        maxConnectionsPerClient,
-        clientPrefixBitsV4,
-        clientPrefixBitsV6,
-        idleTimeout,
-        maxQueriesPerConnection,
-        writeBufferBytes,
-        newMax);
   }
 }

@@ -26,17 +26,9 @@ public record TlsOptions(
     Duration certificatePoll) {
   public static final Duration HANDSHAKE_TIMEOUT_MIN = Duration.ofMillis(100);
   public static final Duration HANDSHAKE_TIMEOUT_MAX = Duration.ofMinutes(1);
-  public static final Duration HANDSHAKE_TIMEOUT_DEFAULT = Duration.ofSeconds(5);
   public static final Duration CERTIFICATE_POLL_MIN = Duration.ofMillis(10);
   public static final Duration CERTIFICATE_POLL_MAX = Duration.ofHours(1);
   public static final Duration CERTIFICATE_POLL_DEFAULT = Duration.ofSeconds(5);
-  public static final TlsOptions OFF =
-      new TlsOptions(
-          List.of(),
-          new SelfSigned("localhost"),
-          Engine.AUTO,
-          HANDSHAKE_TIMEOUT_DEFAULT,
-          CERTIFICATE_POLL_DEFAULT);
 
   public TlsOptions {
     listen = List.copyOf(listen);

@@ -20,8 +20,6 @@ public record UdpOptions(
     boolean xdpZeroCopy) {
   public static final int BUFFER_BYTES_MIN = 4096;
   public static final int BUFFER_BYTES_MAX = 1 << 30;
-  public static final UdpOptions DEFAULTS =
-      new UdpOptions(16 << 20, 4 << 20, true, List.of(), true);
 
   public UdpOptions {
     xdpInterfaces = List.copyOf(xdpInterfaces);

@@ -13,6 +13,8 @@ import io.swarmdns.transport.FakeRelay;
 import io.swarmdns.transport.Frontends;
 import io.swarmdns.transport.Queries;
 import io.swarmdns.transport.StreamClient;
+import io.swarmdns.transport.TestFrontends;
+import io.swarmdns.transport.TestStreams;
 import io.swarmdns.transport.TlsContract;
 import io.swarmdns.transport.UdpContract;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
@@ -68,8 +70,8 @@ class DeferredQueryTest {
     }
 
     Frontends start(Relay relay, StreamOptions streams) throws IOException {
-      FrontendOptions options =
-          FrontendOptions.on(address("127.0.0.1", 0))
+      TestFrontends options =
+          TestFrontends.on(address("127.0.0.1", 0))
               .withTransport(transport)
               .withEventLoops(2)
               .withStreams(streams);
@@ -83,7 +85,7 @@ class DeferredQueryTest {
                     Duration.ofSeconds(5),
                     Duration.ofSeconds(5)));
       }
-      return Frontends.start(options, Engines::withRemoteZones, relay, Engines::recordLoopFailure);
+      return options.start(Engines::withRemoteZones, relay, Engines::recordLoopFailure);
     }
 
     StreamClient connect(Frontends frontends) throws Exception {
@@ -148,7 +150,7 @@ class DeferredQueryTest {
   @EnumSource
   void aSlowReaderGetsEveryMessageWithBoundedMemory(ConnectionType wire) throws Exception {
     FakeRelay relay = new FakeRelay();
-    try (Frontends frontends = wire.start(relay, StreamOptions.DEFAULTS);
+    try (Frontends frontends = wire.start(relay, TestStreams.DEFAULTS);
         StreamClient client = wire.connect(frontends)) {
       client.send(Queries.framed(7));
       DeferredQuery exchange = relay.next().exchange();
@@ -173,7 +175,7 @@ class DeferredQueryTest {
   @EnumSource
   void aClientResetStopsTheSender(ConnectionType wire) throws Exception {
     FakeRelay relay = new FakeRelay();
-    try (Frontends frontends = wire.start(relay, StreamOptions.DEFAULTS)) {
+    try (Frontends frontends = wire.start(relay, TestStreams.DEFAULTS)) {
       StreamClient client = wire.connect(frontends);
       client.send(Queries.framed(7));
       Sender sending = new Sender(relay.next().exchange(), MANY);
@@ -197,7 +199,7 @@ class DeferredQueryTest {
     int exchanges = 5;
     int messages = 500;
     FakeRelay relay = new FakeRelay();
-    try (Frontends frontends = wire.start(relay, StreamOptions.DEFAULTS);
+    try (Frontends frontends = wire.start(relay, TestStreams.DEFAULTS);
         StreamClient client = wire.connect(frontends)) {
       client.send(Queries.pipeline(0, exchanges));
       for (int i = 0; i < exchanges; i++) {
@@ -234,7 +236,7 @@ class DeferredQueryTest {
   @EnumSource
   void aFailureInMidStreamSendsServfail(ConnectionType wire) throws Exception {
     FakeRelay relay = new FakeRelay();
-    try (Frontends frontends = wire.start(relay, StreamOptions.DEFAULTS);
+    try (Frontends frontends = wire.start(relay, TestStreams.DEFAULTS);
         StreamClient client = wire.connect(frontends)) {
       client.send(Queries.framed(7));
       DeferredQuery exchange = relay.next().exchange();
@@ -254,7 +256,8 @@ class DeferredQueryTest {
   @EnumSource
   void aClientThatDoesNotReadIsClosedAndStopsTheSender(ConnectionType wire) throws Exception {
     FakeRelay relay = new FakeRelay();
-    try (Frontends frontends = wire.start(relay, StreamOptions.DEFAULTS.withIdleTimeout(SHORT));
+    try (Frontends frontends =
+            wire.start(relay, TestStreams.withIdleTimeout(TestStreams.DEFAULTS, SHORT));
         StreamClient client = wire.connect(frontends)) {
       client.send(Queries.framed(7));
       assertFalse(new Sender(relay.next().exchange(), MANY).completed.get());
@@ -268,7 +271,8 @@ class DeferredQueryTest {
   @EnumSource(names = {"NATIVE_TCP", "NETTY_TCP", "OPENSSL_TLS"})
   void aSteadySlowReaderDoesNotTimeOut(ConnectionType wire) throws Exception {
     int messages = 320;
-    StreamOptions streams = StreamOptions.DEFAULTS.withIdleTimeout(Duration.ofSeconds(1));
+    StreamOptions streams =
+        TestStreams.withIdleTimeout(TestStreams.DEFAULTS, Duration.ofSeconds(1));
     FakeRelay relay = new FakeRelay();
     try (Frontends frontends = wire.start(relay, streams);
         StreamClient client = wire.connect(frontends)) {
@@ -286,7 +290,7 @@ class DeferredQueryTest {
   @EnumSource
   void closingStopsTheSender(ConnectionType wire) throws Exception {
     FakeRelay relay = new FakeRelay();
-    Frontends frontends = wire.start(relay, StreamOptions.DEFAULTS);
+    Frontends frontends = wire.start(relay, TestStreams.DEFAULTS);
     try (StreamClient client = wire.connect(frontends)) {
       client.send(Queries.pipeline(7, 2));
       Sender stuck = new Sender(relay.next().exchange(), MANY);
@@ -306,7 +310,7 @@ class DeferredQueryTest {
   void drainingWaitsForTheLastMessage(ConnectionType wire) throws Exception {
     int messages = 2000;
     FakeRelay relay = new FakeRelay();
-    Frontends frontends = wire.start(relay, StreamOptions.DEFAULTS);
+    Frontends frontends = wire.start(relay, TestStreams.DEFAULTS);
     try (StreamClient client = wire.connect(frontends)) {
       client.send(Queries.framed(7));
       Sender sending = new Sender(relay.next().exchange(), messages);

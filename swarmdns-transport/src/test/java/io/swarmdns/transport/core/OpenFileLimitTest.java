@@ -3,11 +3,12 @@ package io.swarmdns.transport.core;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
+import io.swarmdns.transport.TestStreams;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class OpenFileLimitTest {
-  private static final StreamOptions OPTIONS = StreamOptions.DEFAULTS.withMaxConnections(10_000);
+  private static final StreamOptions OPTIONS = TestStreams.DEFAULTS.withMaxConnections(10_000);
 
   private static StreamOptions cappedAt(String softLimit) {
     return OpenFileLimit.capConnections(

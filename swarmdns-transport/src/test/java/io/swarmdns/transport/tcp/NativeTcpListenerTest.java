@@ -11,9 +11,10 @@ import io.swarmdns.transport.Frontends;
 import io.swarmdns.transport.Queries;
 import io.swarmdns.transport.StreamClient;
 import io.swarmdns.transport.TcpContract;
+import io.swarmdns.transport.TestFrontends;
+import io.swarmdns.transport.TestStreams;
 import io.swarmdns.transport.UdpContract;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
-import io.swarmdns.transport.core.FrontendOptions;
 import io.swarmdns.transport.core.IoTransport;
 import io.swarmdns.transport.core.Relay;
 import io.swarmdns.transport.core.StreamOptions;
@@ -48,7 +49,8 @@ class NativeTcpListenerTest extends TcpContract {
   @Test
   void aResetEndsAConnectionThatWaitsForOtherNodes() throws Exception {
     FakeRelay relay = new FakeRelay();
-    StreamOptions patient = StreamOptions.DEFAULTS.withIdleTimeout(StreamOptions.IDLE_TIMEOUT_MAX);
+    StreamOptions patient =
+        TestStreams.withIdleTimeout(TestStreams.DEFAULTS, StreamOptions.IDLE_TIMEOUT_MAX);
     try (Frontends frontends = start(patient, relay)) {
       StreamClient client = StreamClient.connect(frontends.tcpAddresses().getFirst());
       client.send(Queries.pipeline(0, 1000));
@@ -63,13 +65,13 @@ class NativeTcpListenerTest extends TcpContract {
   @Test
   void aConnectionIgnoresThePendingEventOfAnEvictedConnection() throws Exception {
     FakeRelay relay = new FakeRelay();
-    FrontendOptions options =
-        FrontendOptions.on(UdpContract.address("127.0.0.1", 0))
+    TestFrontends options =
+        TestFrontends.on(UdpContract.address("127.0.0.1", 0))
             .withTransport(transport())
             .withEventLoops(1)
-            .withStreams(StreamOptions.DEFAULTS.withMaxConnections(1));
+            .withStreams(TestStreams.DEFAULTS.withMaxConnections(1));
     try (Frontends frontends =
-            Frontends.start(options, Engines::withRemoteZones, relay, Engines::recordLoopFailure);
+            options.start(Engines::withRemoteZones, relay, Engines::recordLoopFailure);
         StreamClient idle = StreamClient.connect(frontends.tcpAddresses().getFirst())) {
       awaitOpen(frontends, 1);
       CountDownLatch released = blockEventLoop(frontends);
@@ -101,14 +103,14 @@ class NativeTcpListenerTest extends TcpContract {
   /// The event loop has thousands of connection resets pending before the datagram arrives.
   @Test
   void aDatagramDoesNotWaitForThousandsOfConnections() throws Exception {
-    FrontendOptions options =
-        FrontendOptions.on(UdpContract.address("127.0.0.1", 0))
+    TestFrontends options =
+        TestFrontends.on(UdpContract.address("127.0.0.1", 0))
             .withTransport(transport())
             .withEventLoops(1)
-            .withStreams(StreamOptions.DEFAULTS.withMaxConnectionsPerClient(CONNECTIONS));
+            .withStreams(
+                TestStreams.withMaxConnectionsPerClient(TestStreams.DEFAULTS, CONNECTIONS));
     try (Frontends frontends =
-            Frontends.start(
-                options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
+            options.start(Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
         DatagramSocket client = new DatagramSocket()) {
       client.connect(frontends.udpAddresses().getFirst());
       client.setSoTimeout(5000);
@@ -152,14 +154,13 @@ class NativeTcpListenerTest extends TcpContract {
   @CsvSource({"1, 128", "20, 16"})
   @Timeout(600) // JIT compilation can take minutes on a busy machine
   void aQueryAllocatesAlmostNothingOnceCompiled(int pipelined, int bytesMax) throws Exception {
-    FrontendOptions options =
-        FrontendOptions.on(UdpContract.address("127.0.0.1", 0))
+    TestFrontends options =
+        TestFrontends.on(UdpContract.address("127.0.0.1", 0))
             .withTransport(transport())
             .withEventLoops(1);
     AtomicLong thread = new AtomicLong();
     try (Frontends frontends =
-            Frontends.start(
-                options,
+            options.start(
                 () -> {
                   thread.set(Thread.currentThread().threadId());
                   return Engines.withoutZones();

@@ -10,12 +10,12 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.swarmdns.transport.Engines;
 import io.swarmdns.transport.Queries;
+import io.swarmdns.transport.TestStreams;
 import io.swarmdns.transport.core.ClientPrefix;
 import io.swarmdns.transport.core.ConnectionLimits;
 import io.swarmdns.transport.core.DnsEventLoop;
 import io.swarmdns.transport.core.MessageTap;
 import io.swarmdns.transport.core.Relay;
-import io.swarmdns.transport.core.StreamOptions;
 import java.net.InetAddress;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -46,8 +46,8 @@ final class StreamConnectionTest {
   }
 
   private static StreamService newService(IoEventLoop eventLoop) {
-    var options = StreamOptions.DEFAULTS;
-    var loop = new DnsEventLoop(eventLoop, Engines.withoutZones(), Relay.NONE, MessageTap.NONE);
+    var options = TestStreams.DEFAULTS;
+    var loop = new DnsEventLoop(eventLoop, Engines.withoutZones(), Relay.NONE, new MessageTap() {});
     var table = new ConnectionTable(loop, new ConnectionLimits(options), options, 1);
     return new StreamService(loop, StreamProtocol.TCP, table, options);
   }

@@ -10,10 +10,10 @@ import io.swarmdns.transport.Engines;
 import io.swarmdns.transport.FakeRelay;
 import io.swarmdns.transport.Frontends;
 import io.swarmdns.transport.Queries;
+import io.swarmdns.transport.TestFrontends;
 import io.swarmdns.transport.UdpContract;
 import io.swarmdns.transport.core.FrontendCounters;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
-import io.swarmdns.transport.core.FrontendOptions;
 import io.swarmdns.transport.core.IoTransport;
 import io.swarmdns.transport.core.Relay;
 import io.swarmdns.zone.answer.QueryCounters;
@@ -65,10 +65,9 @@ class NativeUdpListenerTest extends UdpContract {
 
   @Test
   void aWildcardAnswersFromAddressesThatNoInterfaceLists() throws IOException {
-    FrontendOptions options = FrontendOptions.on(address("0.0.0.0", 0)).withTransport(transport());
+    TestFrontends options = TestFrontends.on(address("0.0.0.0", 0)).withTransport(transport());
     try (Frontends frontends =
-            Frontends.start(
-                options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
+            options.start(Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
         DatagramSocket client = new DatagramSocket()) {
       int port = frontends.udpAddresses().getFirst().getPort();
       client.setSoTimeout(5000);
@@ -83,13 +82,12 @@ class NativeUdpListenerTest extends UdpContract {
   /// was queried.
   @Test
   void batchedAnswersHaveTheRightSourceAndDestination() throws Exception {
-    FrontendOptions options =
-        FrontendOptions.on(address("0.0.0.0", 0), address("::", 0))
+    TestFrontends options =
+        TestFrontends.on(address("0.0.0.0", 0), address("::", 0))
             .withTransport(transport())
             .withEventLoops(1);
     try (Frontends frontends =
-            Frontends.start(
-                options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
+            options.start(Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
         DatagramSocket one = new DatagramSocket();
         DatagramSocket other = new DatagramSocket()) {
       for (int round = 0; round < 50; round++) {
@@ -134,9 +132,9 @@ class NativeUdpListenerTest extends UdpContract {
   @Test
   void aWildcardSendsLateAnswersFromAddressesThatNoInterfaceLists() throws Exception {
     FakeRelay relay = new FakeRelay();
-    FrontendOptions options = FrontendOptions.on(address("0.0.0.0", 0)).withTransport(transport());
+    TestFrontends options = TestFrontends.on(address("0.0.0.0", 0)).withTransport(transport());
     try (Frontends frontends =
-            Frontends.start(options, Engines::withRemoteZones, relay, Engines::recordLoopFailure);
+            options.start(Engines::withRemoteZones, relay, Engines::recordLoopFailure);
         DatagramSocket client = new DatagramSocket()) {
       int port = frontends.udpAddresses().getFirst().getPort();
       client.setSoTimeout(5000);
@@ -149,16 +147,12 @@ class NativeUdpListenerTest extends UdpContract {
   @Test
   void ipv4AndIpv6WildcardsAreIndependent() throws IOException {
     try (Frontends v4 =
-        Frontends.start(
-            FrontendOptions.on(address("0.0.0.0", 0)),
-            Engines::withoutZones,
-            Relay.NONE,
-            Engines::recordLoopFailure)) {
+        TestFrontends.on(address("0.0.0.0", 0))
+            .start(Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure)) {
       int port = v4.udpAddresses().getFirst().getPort();
-      FrontendOptions options = FrontendOptions.on(address("::", port));
+      TestFrontends options = TestFrontends.on(address("::", port));
       try (Frontends v6 =
-              Frontends.start(
-                  options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
+              options.start(Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
           DatagramSocket client = new DatagramSocket()) {
         assertAnswered(client, "127.0.0.1", port, 1);
         assertAnswered(client, "::1", port, 2);
@@ -170,11 +164,10 @@ class NativeUdpListenerTest extends UdpContract {
 
   @Test
   void anUnexpectedEventLoopExitIsReported() throws Exception {
-    FrontendOptions options =
-        FrontendOptions.on(address("127.0.0.1", 0)).withTransport(transport()).withEventLoops(1);
+    TestFrontends options =
+        TestFrontends.on(address("127.0.0.1", 0)).withTransport(transport()).withEventLoops(1);
     CountDownLatch lost = new CountDownLatch(1);
-    Frontends frontends =
-        Frontends.start(options, Engines::withoutZones, Relay.NONE, lost::countDown);
+    Frontends frontends = options.start(Engines::withoutZones, Relay.NONE, lost::countDown);
     // A graceful close is impossible after an event loop has terminated, so a real node must exit.
     frontends.loops().getFirst().eventLoop().shutdownGracefully(0, 1, TimeUnit.SECONDS).get();
     assertTrue(lost.await(5, TimeUnit.SECONDS));
@@ -185,12 +178,11 @@ class NativeUdpListenerTest extends UdpContract {
   @Test
   @Timeout(600) // JIT compilation can take minutes on a busy machine
   void aHundredThousandQueriesAllocateNothingOnceCompiled() throws Exception {
-    FrontendOptions options =
-        FrontendOptions.on(address("127.0.0.1", 0)).withTransport(transport()).withEventLoops(1);
+    TestFrontends options =
+        TestFrontends.on(address("127.0.0.1", 0)).withTransport(transport()).withEventLoops(1);
     AtomicLong thread = new AtomicLong();
     try (Frontends frontends =
-            Frontends.start(
-                options, () -> onThread(thread), Relay.NONE, Engines::recordLoopFailure);
+            options.start(() -> onThread(thread), Relay.NONE, Engines::recordLoopFailure);
         DatagramSocket client = new DatagramSocket()) {
       client.setSoTimeout(5000);
       int port = frontends.udpAddresses().getFirst().getPort();
@@ -240,8 +232,8 @@ class NativeUdpListenerTest extends UdpContract {
                 new QueryCounters(),
                 _ -> stalled.acquireUninterruptibly());
     var options =
-        FrontendOptions.on(address("127.0.0.1", 0)).withTransport(transport()).withEventLoops(1);
-    try (var frontends = Frontends.start(options, engines, Relay.NONE, Engines::recordLoopFailure);
+        TestFrontends.on(address("127.0.0.1", 0)).withTransport(transport()).withEventLoops(1);
+    try (var frontends = options.start(engines, Relay.NONE, Engines::recordLoopFailure);
         var client = new DatagramSocket()) {
       int sent = 100_000;
       try {

@@ -16,8 +16,8 @@ import io.swarmdns.transport.Engines;
 import io.swarmdns.transport.Frontends;
 import io.swarmdns.transport.Queries;
 import io.swarmdns.transport.StreamClient;
+import io.swarmdns.transport.TestFrontends;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
-import io.swarmdns.transport.core.FrontendOptions;
 import io.swarmdns.transport.core.IoTransport;
 import io.swarmdns.transport.core.MessageTap;
 import io.swarmdns.transport.core.Relay;
@@ -28,6 +28,7 @@ import io.swarmdns.zone.answer.ResponderSettings;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneBuilder;
 import io.swarmdns.zone.store.ZoneChange;
 import io.swarmdns.zone.store.ZoneStore;
@@ -83,13 +84,17 @@ class UdpSaturationTest {
   @BeforeEach
   void start() throws IOException {
     var options =
-        FrontendOptions.on(address("127.0.0.1", 0))
+        TestFrontends.on(address("127.0.0.1", 0))
             .withTransport(IoTransport.NATIVE)
             .withEventLoops(1);
     reload(0);
     frontends =
         Frontends.start(
-            options, this::newResponder, FailingTap::new, Relay.NONE, Engines::recordLoopFailure);
+            options.options(),
+            this::newResponder,
+            FailingTap::new,
+            Relay.NONE,
+            Engines::recordLoopFailure);
     flooder = DatagramChannel.open().connect(frontends.udpAddresses().getFirst());
   }
 
@@ -153,7 +158,7 @@ class UdpSaturationTest {
     ByteBuffer.wrap(soa).putInt(2, number + 1);
     byte[] www = DomainName.parse("www.example").wire();
     byte[] address = ByteBuffer.allocate(Integer.BYTES).putInt(number).array();
-    try (var zone = new ZoneBuilder(ORIGIN, store.hasher())) {
+    try (var zone = new ZoneBuilder(ZoneId.of(ORIGIN), store.hasher())) {
       zone.record(ORIGIN.wire(), ORIGIN.wireLength(), RrType.SOA, 60, soa, 0, soa.length, 0);
       zone.record(www, www.length, RrType.A, 60, address, 0, address.length, 0);
       store.commit(List.of(new ZoneChange.Replace(zone.build())));

@@ -128,7 +128,7 @@ final class RateLimiter {
   }
 
   private boolean isOnlyCounted(RateLimiting limiting) {
-    if (limiting.table().policy().mode() == RatePolicy.Mode.ENFORCE) {
+    if (limiting.policy().mode() == RatePolicy.Mode.ENFORCE) {
       return false;
     }
     counters.happened(QueryEvent.WOULD_BE_RATE_LIMITED);

@@ -97,7 +97,7 @@ final class RelayLimiter {
     boolean isAdmitted =
         table.take(account, WASTED_PER_SECOND, nowMillis - Math.floorMod(nowMillis, REFILL_MILLIS))
             || limiting.limits().isExempt(batch.clientHigh(slot), batch.clientLow(slot))
-            || table.policy().mode() == RatePolicy.Mode.COUNT_ONLY;
+            || limiting.policy().mode() == RatePolicy.Mode.COUNT_ONLY;
     if (!isAdmitted && pending.found != null) {
       floods.report(pending.found.id());
     }

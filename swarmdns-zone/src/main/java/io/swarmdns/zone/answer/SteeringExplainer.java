@@ -10,10 +10,8 @@ import io.swarmdns.zone.select.Explanation;
 import io.swarmdns.zone.select.Selector;
 import io.swarmdns.zone.store.OwnerNode;
 import io.swarmdns.zone.store.ServedZones;
-import io.swarmdns.zone.store.ZoneFinder;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.AddressBits;
-import io.swarmdns.zone.view.Views;
 import java.lang.ref.Reference;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
@@ -23,13 +21,6 @@ import java.util.Optional;
 /// [Responder] uses.
 public final class SteeringExplainer {
   private SteeringExplainer() {}
-
-  /// Like the other overload, for the zone that answers an unsigned query from the client.
-  public static Optional<Explanation> explain(
-      ServedZones served, DomainName name, int type, InetAddress client, String region) {
-    return ZoneFinder.closest(served, name, type, client, Views.UNKNOWN_ADDRESS, Optional.empty())
-        .flatMap(zone -> explain(served, zone.id(), name, type, client, region));
-  }
 
   /// Returns the explanation, or empty if the name has no steered RRset for the type or this node
   /// does not hold the zone. Wildcards apply, and a steered CNAME answers every type.

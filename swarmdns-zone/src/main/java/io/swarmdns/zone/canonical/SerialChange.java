@@ -84,7 +84,7 @@ public final class SerialChange {
     }
     var all = UnsignedZonemd.completed(zone, changes);
     var after = new VersionStamp(serial, DigestSum.after(zone.digest(), all));
-    return new ZoneResult.Edited(zone.origin(), VersionStamp.of(zone), after, all);
+    return new ZoneResult.Edited(zone.id(), VersionStamp.of(zone), after, all);
   }
 
   /// Returns the RRset changes that the rewrite makes to the zone.

@@ -14,13 +14,6 @@ import java.util.List;
 public final class ZonemdDigest {
   private ZonemdDigest() {}
 
-  /// Returns the ZONEMD digest of the zone.
-  ///
-  /// @param zone a version on which the caller holds a lease
-  public static byte[] of(ZoneVersion zone, ZonemdAlgorithm algorithm) {
-    return after(zone, List.of(), algorithm);
-  }
-
   /// Returns the digest that the zone would have after the changes are applied.
   ///
   /// @param zone a version on which the caller holds a lease

@@ -10,7 +10,6 @@ import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.RecordTypes;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.function.Predicate;
 
 /// Checks that the targets of NS, MX and SRV records within the zone have addresses, and passes the
 /// other names in record data to [MistypedNames].
@@ -22,34 +21,13 @@ final class TargetChecks {
   private final MistypedNames mistyped;
   private final NodeReader reader;
   private final Findings findings;
-  private final Predicate<DomainName> wanted;
 
   /// @param name a working buffer, which is overwritten with each target name
   TargetChecks(ZoneVersion version, ParsedName name, Findings findings) {
-    this(version, name, findings, _ -> true);
-  }
-
-  /// @param wanted selects the targets for which warnings are reported
-  TargetChecks(
-      ZoneVersion version, ParsedName name, Findings findings, Predicate<DomainName> wanted) {
-    this.wanted = wanted;
     lookup = new TargetLookup(version, name);
     mistyped = new MistypedNames(version, name, findings);
     reader = new NodeReader(version.origin());
     this.findings = findings;
-  }
-
-  /// Checks only whether the node's NS, MX and SRV targets have addresses.
-  void checkAddresses(CheckedNode node) {
-    for (int type : new int[] {RrType.NS, RrType.MX, RrType.SRV}) {
-      long rrset = node.rrset(type);
-      if (rrset != 0 && RRset.targetCount(rrset) > 0) {
-        reader.read(
-            node.address(),
-            rrset,
-            (_, _, rdata, length) -> checkAddress(node, type, Arrays.copyOf(rdata, length)));
-      }
-    }
   }
 
   void check(CheckedNode node) {
@@ -178,9 +156,7 @@ final class TargetChecks {
   private void warn(
       CheckedNode node, int type, byte[] rdata, byte[] target, String what, String advice) {
     var name = DomainName.ofWire(target, 0, target.length);
-    if (!wanted.test(name)) {
-      return;
-    }
+
     findings.warning(
         node.owner(),
         type,

@@ -20,7 +20,6 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -214,10 +213,6 @@ public record ZoneChecks(NameHash hasher, WholeZones wholeZones) implements Zone
   }
 
   /// Returns the warnings for the edited names.
-  public List<Finding> warningsAt(ZoneVersion version, List<DomainName> edited) {
-    return warningsAt(version, edited, new Findings());
-  }
-
   List<Finding> warningsAt(ZoneVersion version, Collection<DomainName> edited, Findings findings) {
     var node = new CheckedNode(version.origin());
     var lookup = new OwnerLookup(hasher);
@@ -249,19 +244,6 @@ public record ZoneChecks(NameHash hasher, WholeZones wholeZones) implements Zone
     } finally {
       Reference.reachabilityFence(name); // It owns off-heap memory.
     }
-  }
-
-  /// Returns a warning for each NS, MX or SRV record whose target is one of the given names and has
-  /// no usable address. Scans the whole zone.
-  public List<Finding> leadingTo(ZoneVersion version, Set<DomainName> names) {
-    var findings = new Findings();
-    var node = new CheckedNode(version.origin());
-    var targets = new TargetChecks(version, new ParsedName(hasher), findings, names::contains);
-    var nodes = version.nodes();
-    for (long at = nodes.next(); at != 0; at = nodes.next()) {
-      targets.checkAddresses(node.at(at));
-    }
-    return findings.list();
   }
 
   @Override

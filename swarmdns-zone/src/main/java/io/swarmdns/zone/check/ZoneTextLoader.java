@@ -1,6 +1,5 @@
 package io.swarmdns.zone.check;
 
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Workbench;
@@ -26,11 +25,6 @@ public record ZoneTextLoader(NameHash hasher, InstantSource clock) {
   ///   for findings
   /// @param progress periodically receives the number of bytes read so far
   /// @return the zone and its problems, with an empty list of files
-  public LoadedZone load(TextSource text, DomainName origin, LongConsumer progress) {
-    return load(text, origin, progress, IntUnaryOperator.identity());
-  }
-
-  /// Like [#load(TextSource, DomainName, LongConsumer)].
   public LoadedZone load(TextSource text, ZoneId zone, LongConsumer progress) {
     return load(text, zone, progress, IntUnaryOperator.identity());
   }
@@ -38,12 +32,6 @@ public record ZoneTextLoader(NameHash hasher, InstantSource clock) {
   /// Loads a zone and replaces its SOA serial.
   ///
   /// @param serial maps the serial in the text to the serial of the loaded zone
-  public LoadedZone load(
-      TextSource text, DomainName origin, LongConsumer progress, IntUnaryOperator serial) {
-    return load(text, ZoneId.of(origin), progress, serial);
-  }
-
-  /// Like [#load(TextSource, DomainName, LongConsumer, IntUnaryOperator)].
   public LoadedZone load(
       TextSource text, ZoneId zone, LongConsumer progress, IntUnaryOperator serial) {
     var buffers = Workbench.obtain(hasher);

@@ -1,9 +1,8 @@
 package io.swarmdns.zone.limit;
 
-
 /// The configured response rate limits and the table of token buckets that enforces them. All event
 /// loops share the table.
-public record RateLimiting(RateLimits limits, RateTable table) {
+public record RateLimiting(RateLimits limits, RatePolicy policy, RateTable table) {
 
   // The other accounts of a network are hashes of names.
   private static final long TOTAL_ACCOUNT = -1;
@@ -13,18 +12,13 @@ public record RateLimiting(RateLimits limits, RateTable table) {
 
   /// Charges a response to the client's network, and returns whether it is within the total.
   public boolean takeResponse(long addressHigh, long addressLow, long nowMillis) {
-    return take(
-        TOTAL_ACCOUNT, table.policy().responsesPerNetwork(), addressHigh, addressLow, nowMillis);
+    return take(TOTAL_ACCOUNT, policy.responsesPerNetwork(), addressHigh, addressLow, nowMillis);
   }
 
   /// Charges a handshake to the client's network, and returns whether it is within the limit.
   public boolean takeHandshake(long addressHigh, long addressLow, long nowMillis) {
     return take(
-        HANDSHAKE_ACCOUNT,
-        table.policy().handshakesPerNetwork(),
-        addressHigh,
-        addressLow,
-        nowMillis);
+        HANDSHAKE_ACCOUNT, policy.handshakesPerNetwork(), addressHigh, addressLow, nowMillis);
   }
 
   /// An exempt client must not use up the tokens of its network.

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.limit;
 
-
 /// The settings that complement the [RateLimits] for each kind of response. Each rate is per
 /// second, and 0 means unlimited.
 ///
@@ -8,8 +7,6 @@ package io.swarmdns.zone.limit;
 /// @param handshakesPerNetwork the rate of TLS and QUIC handshakes
 /// @param mode applies to all limits
 public record RatePolicy(int responsesPerNetwork, int handshakesPerNetwork, Mode mode) {
-  static final RatePolicy DEFAULT = new RatePolicy(0, 0, Mode.ENFORCE);
-
   /// The treatment of traffic that exceeds a limit.
   public enum Mode {
     ENFORCE,

@@ -44,8 +44,7 @@ public final class RateTable {
   private final long lines;
   private final long lineMask;
   private final long key;
-  private final RatePolicy policy;
-  private final KnownNames knownNames;
+  private final KnownNames knownNames = new KnownNames();
 
   /// @param bytes the table size, which is rounded down to a power of two and raised to at least
   ///   [#BYTES_MIN]
@@ -55,27 +54,6 @@ public final class RateTable {
     lines = memory.address();
     lineMask = size / LINE_BYTES - 1;
     key = new SecureRandom().nextLong() | 1;
-    policy = RatePolicy.DEFAULT;
-    knownNames = new KnownNames();
-  }
-
-  private RateTable(RateTable shared, RatePolicy policy) {
-    memory = shared.memory;
-    lines = shared.lines;
-    lineMask = shared.lineMask;
-    key = shared.key;
-    this.policy = policy;
-    knownNames = shared.knownNames;
-  }
-
-  /// Returns a view of the same accounts under another policy. The table carries the policy because
-  /// [RateLimiting] is a released record, which cannot gain a component.
-  public RateTable with(RatePolicy other) {
-    return new RateTable(this, other);
-  }
-
-  public RatePolicy policy() {
-    return policy;
   }
 
   public KnownNames knownNames() {

@@ -117,10 +117,6 @@ public record KeyResponse(KeyRequest request, List<Signed> signatures) {
     }
   }
 
-  public String write() {
-    return write(ZoneId.DEFAULT_VIEW);
-  }
-
   /// Formats the response for the zone in the given view.
   public String write(String view) {
     var zone = new ZoneId(request.zone(), view);

@@ -26,10 +26,6 @@ public final class RequestText {
 
   private RequestText() {}
 
-  public static String write(KeyRequest request) {
-    return write(request, ZoneId.DEFAULT_VIEW);
-  }
-
   /// Formats a request for the zone in the given view.
   public static String write(KeyRequest request, String view) {
     return document(KIND, request, view)
@@ -63,11 +59,6 @@ public final class RequestText {
 
   /// Returns the request's checksum, which operators compare to verify that the request was not
   /// modified in transit.
-  public static String sum(KeyRequest request) {
-    return sum(request, ZoneId.DEFAULT_VIEW);
-  }
-
-  /// Returns the checksum of a request for the zone in the given view.
   public static String sum(KeyRequest request, String view) {
     return document(KIND, request, view).checksum();
   }

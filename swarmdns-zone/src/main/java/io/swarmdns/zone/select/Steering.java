@@ -65,14 +65,6 @@ public final class Steering {
   /// @param healthy the IDs of the checks that the leader has committed as healthy
   /// @param signatures returns the RDATA of the RRSIG records of a variant, given the variant's
   ///   RDATA; the result is empty in an unsigned zone
-  public Variants compile(
-      SteeringPlan plan,
-      int ttlSeconds,
-      Set<Long> healthy,
-      Function<List<byte[]>, List<byte[]>> signatures) {
-    return compile(plan, ttlSeconds, healthy, List.of(), signatures);
-  }
-
   /// @param zones the zones whose drains apply to the RRset
   public Variants compile(
       SteeringPlan plan,

@@ -2,7 +2,6 @@ package io.swarmdns.zone.select;
 
 import io.swarmdns.zone.steer.Drains;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// This node's verdicts on the health of targets, by `HealthCheck.id`. The verdicts are not part of
@@ -26,15 +25,6 @@ public final class TargetHealth {
   /// apply.
   public synchronized void setDrains(Drains drains) {
     current = new Snapshot(latest, drains);
-  }
-
-  /// Returns whether the target is up, or empty if this node has no verdict.
-  public Optional<Boolean> verdict(long id) {
-    return switch (current.get(id)) {
-      case Snapshot.UP -> Optional.of(true);
-      case Snapshot.DOWN -> Optional.of(false);
-      default -> Optional.empty();
-    };
   }
 
   Snapshot snapshot() {

@@ -10,8 +10,6 @@ import java.util.Set;
 /// A zone's drain applies to the zone's names and to its own pools. The cluster's drain of a host
 /// applies everywhere, but its drain of a pool spares the zones' pools of the same name.
 public record Drains(Map<String, Set<String>> byPool, Map<String, Set<String>> byHost) {
-  public static final Drains NONE = new Drains(Map.of(), Map.of());
-
   public boolean isEmpty() {
     return byPool.isEmpty() && byHost.isEmpty();
   }

@@ -1,7 +1,6 @@
 package io.swarmdns.zone.steer;
 
 import io.swarmdns.zone.name.RrType;
-import java.util.AbstractList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +13,12 @@ import java.util.regex.Pattern;
 /// @param check the health check; without a check, all targets are healthy
 /// @param minimum the number of healthy targets below which a rule continues with its next pool
 public record Pool(
-    String name, List<Target> targets, Optional<HealthCheck> check, int minimum, Mode mode) {
+    String name,
+    List<Target> targets,
+    Optional<HealthCheck> check,
+    int minimum,
+    Mode mode,
+    PoolDetails details) {
   public static final int TARGETS_MAX = 100;
 
   private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9_.-]{0,62}");
@@ -28,32 +32,10 @@ public record Pool(
     HASHED
   }
 
-  /// Carries the [PoolDetails], because a further record component would break the record patterns
-  /// of released callers.
-  private static final class DetailedTargets extends AbstractList<Target> {
-    private final List<Target> targets;
-    private final PoolDetails details;
-
-    DetailedTargets(List<Target> targets, PoolDetails details) {
-      this.targets = List.copyOf(targets);
-      this.details = details;
-    }
-
-    @Override
-    public Target get(int index) {
-      return targets.get(index);
-    }
-
-    @Override
-    public int size() {
-      return targets.size();
-    }
-  }
-
   /// @throws IllegalArgumentException if the pool is invalid
   public Pool {
     requireName(name);
-    targets = targets instanceof DetailedTargets ? targets : List.copyOf(targets);
+    targets = List.copyOf(targets);
     if (targets.isEmpty() || targets.size() > TARGETS_MAX) {
       throw invalid(name, "must have between 1 and " + TARGETS_MAX + " targets");
     }
@@ -74,6 +56,19 @@ public record Pool(
     if (minimum < 1 || minimum > weighted) {
       throw invalid(name, "needs a minimum of healthy targets between 1 and " + weighted);
     }
+    if (!details.addresses().isEmpty()) {
+      for (var target : targets) {
+        if (details.addresses().getOrDefault(target.host(), List.of()).isEmpty()) {
+          throw invalid(name, "has a host name without addresses");
+        }
+      }
+    }
+  }
+
+  /// Creates a pool that belongs to the cluster and has no options.
+  public Pool(
+      String name, List<Target> targets, Optional<HealthCheck> check, int minimum, Mode mode) {
+    this(name, targets, check, minimum, mode, PoolDetails.NONE);
   }
 
   private static IllegalArgumentException invalid(String name, String problem) {
@@ -95,7 +90,7 @@ public record Pool(
 
   /// Returns the record types of the targets, in ascending order.
   public List<Integer> types() {
-    var addresses = details().addresses();
+    var addresses = details.addresses();
     return types(
         addresses.isEmpty()
             ? targets
@@ -141,50 +136,38 @@ public record Pool(
   /// @throws IllegalArgumentException if no target with a weight remains
   public Pool retaining(Predicate<Target> isKept) {
     var kept = targets.stream().filter(isKept).toList();
-    return new Pool(name, kept, check, Math.min(minimum, weighted(kept).size()), mode)
-        .with(details());
+    return new Pool(name, kept, check, Math.min(minimum, weighted(kept).size()), mode, details);
   }
 
   public Pool withReach(HealthCheck.Reach reach) {
-    return new Pool(name, targets, check.map(each -> each.withReach(reach)), minimum, mode);
-  }
-
-  public PoolDetails details() {
-    return targets instanceof DetailedTargets detailed ? detailed.details : PoolDetails.NONE;
+    return new Pool(
+        name, targets, check.map(each -> each.withReach(reach)), minimum, mode, details);
   }
 
   public Pool with(PoolDetails other) {
-    if (!other.addresses().isEmpty()
-        && targets.stream()
-            .anyMatch(
-                target -> other.addresses().getOrDefault(target.host(), List.of()).isEmpty())) {
-      throw invalid(name, "has a host name without addresses");
-    }
-    return other.equals(details())
-        ? this
-        : new Pool(name, new DetailedTargets(targets, other), check, minimum, mode);
+    return new Pool(name, targets, check, minimum, mode, other);
   }
 
   /// Returns the pool as feature level 11 stores it: with its owner, and with rendezvous hashing.
   public Pool ownedBy(String zone) {
     var owned =
-        new PoolDetails(zone, details().options(), details().checkedHosts(), details().addresses());
+        new PoolDetails(zone, details.options(), details.checkedHosts(), details.addresses());
     return with(mode == Mode.HASHED ? owned.with(PoolDetails.Option.RENDEZVOUS_HASHING) : owned);
   }
 
   public Optional<TargetCheck> checkOf(Target target) {
-    var host = details().checkedHosts().getOrDefault(target.host(), target.host());
+    var host = details.checkedHosts().getOrDefault(target.host(), target.host());
     return check.map(it ->
         new TargetCheck(
             it,
             host,
-            details().options().contains(PoolDetails.Option.FOLLOW_REDIRECTS),
-            host.endsWith(".") ? details().zone() : ""));
+            details.options().contains(PoolDetails.Option.FOLLOW_REDIRECTS),
+            host.endsWith(".") ? details.zone() : ""));
   }
 
   /// Returns the RDATA of the records that serve some of the targets.
   public List<byte[]> rdata(List<Target> served) {
-    var addresses = details().addresses();
+    var addresses = details.addresses();
     var records =
         addresses.isEmpty()
             ? served.stream()
@@ -198,19 +181,5 @@ public record Pool(
   /// Returns whether an answer contains several targets.
   public boolean answersWithSets() {
     return mode == Mode.ALL && targets.getFirst().type() != RrType.CNAME;
-  }
-
-  @Override
-  public boolean equals(Object other) {
-    return other instanceof Pool pool && properties().equals(pool.properties());
-  }
-
-  @Override
-  public int hashCode() {
-    return properties().hashCode();
-  }
-
-  private List<Object> properties() {
-    return List.of(name, targets, check, minimum, mode, details());
   }
 }

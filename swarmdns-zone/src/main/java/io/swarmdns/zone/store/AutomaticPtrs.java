@@ -43,12 +43,8 @@ public final class AutomaticPtrs {
     return ZoneId.parse(new String(record, US_ASCII).split(" ", -1)[0]);
   }
 
-  /// Encodes a forward zone whose names the author could no longer read if it became private.
-  public static byte[] publicOnly(ZoneId source) {
-    return (source + PUBLIC_ONLY).getBytes(US_ASCII);
-  }
-
-  /// Like [#publicOnly(ZoneId)], for a record of the [#SOURCES] note.
+  /// Marks a record of the [#SOURCES] note: the author could no longer read the names of this
+  /// forward zone if it became private.
   public static byte[] asPublicOnly(byte[] record) {
     return (new String(record, US_ASCII).replace(PUBLIC_ONLY, "") + PUBLIC_ONLY).getBytes(US_ASCII);
   }
@@ -84,11 +80,8 @@ public final class AutomaticPtrs {
   }
 
   /// Returns the operation that replaces the forward zones of a reverse zone.
-  public static EditOperation setSources(DomainName origin, Collection<ZoneId> sources) {
-    return setSources(origin, sources, Optional.empty());
-  }
-
-  /// Like [#setSources(DomainName, Collection)], with the addresses of a classless reverse zone.
+  ///
+  /// @param network the addresses of a classless reverse zone
   public static EditOperation setSources(
       DomainName origin, Collection<ZoneId> sources, Optional<Prefix> network) {
     var suffix = network.map(it -> " " + it).orElse("");

@@ -1,6 +1,6 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 
 /// The outcome of [ZoneStore#commit] or [ZoneStore#apply].
@@ -11,8 +11,8 @@ public sealed interface Commit {
   /// The commit was rejected, and none of its changes was applied.
   record Refused(Refusal refusal) implements Commit {
     /// Returns the zone that caused the rejection.
-    public DomainName origin() {
-      return refusal.origin();
+    public ZoneId zone() {
+      return refusal.zone();
     }
 
     public List<String> errors() {

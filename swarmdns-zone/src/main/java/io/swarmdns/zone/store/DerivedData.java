@@ -85,15 +85,8 @@ public final class DerivedData {
   /// @param text the new content; this method takes over the caller's reference, unless it throws
   /// @param current the zone that is being replaced, if any, which the caller keeps alive
   /// @param reach the reach of the source records that are new or changed
-  /// @return the content with derived data, but without its signatures
-  public static ZoneVersion carryOver(
-      ZoneVersion text, Optional<ZoneVersion> current, Reach reach, NameHash hasher) {
-    return carryOver(text, current, reach, false, hasher);
-  }
-
-  /// Like the other overload, for content that may come from a backup.
-  ///
   /// @param isRestore whether an unrestricted author also reverts the reach of unchanged records
+  /// @return the content with derived data, but without its signatures
   public static ZoneVersion carryOver(
       ZoneVersion text,
       Optional<ZoneVersion> current,

@@ -23,9 +23,7 @@ final class DynamicMarkEdit {
     this.base = base;
     this.draft = draft;
     this.edit = edit;
-    if (edit instanceof ZoneChange.AuthoredDynamic(_, var rrsets)) {
-      rrsets.forEach(key -> marks.put(key, true));
-    } else if (edit instanceof ZoneChange.KeepingDynamic(_, var decided)) {
+    if (edit instanceof ZoneChange.KeepingDynamic(_, var decided)) {
       marks.putAll(decided);
     }
   }

@@ -2,6 +2,7 @@ package io.swarmdns.zone.store;
 
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Refusal.Kind;
 import io.swarmdns.zone.text.RecordTable;
 import io.swarmdns.zone.text.RecordTypes;
@@ -26,7 +27,8 @@ final class EditChecks {
   private record Key(DomainName owner, int type) {}
 
   /// Checks edits that replace whole RRsets. Each RRset may occur only once.
-  static @Nullable Refusal edits(DomainName origin, List<RRsetEdit> edits) {
+  static @Nullable Refusal edits(ZoneId zone, List<RRsetEdit> edits) {
+    var origin = zone.origin();
     Set<Key> seen = new HashSet<>();
     for (var edit : edits) {
       var owner = edit.owner();
@@ -41,18 +43,18 @@ final class EditChecks {
         error = soa(origin, owner, edit.records());
       }
       if (error != null) {
-        return Refusal.of(Kind.MALFORMED, origin, error);
+        return Refusal.of(Kind.MALFORMED, zone, error);
       }
     }
     return null;
   }
 
   /// Checks the operations of an edit.
-  static @Nullable Refusal operations(DomainName origin, List<EditOperation> operations) {
+  static @Nullable Refusal operations(ZoneId zone, List<EditOperation> operations) {
     for (var operation : operations) {
-      var error = operation(origin, operation);
+      var error = operation(zone.origin(), operation);
       if (error != null) {
-        return Refusal.of(Kind.MALFORMED, origin, error);
+        return Refusal.of(Kind.MALFORMED, zone, error);
       }
     }
     return null;
@@ -88,7 +90,8 @@ final class EditChecks {
   /// Checks changes that another cluster node has already computed.
   ///
   /// @param serial the SOA serial that the zone must have after the changes
-  static @Nullable Refusal changes(DomainName origin, List<RRsetChange> changes, int serial) {
+  static @Nullable Refusal changes(ZoneId zone, List<RRsetChange> changes, int serial) {
+    var origin = zone.origin();
     Set<Key> seen = new HashSet<>();
     for (var change : changes) {
       var owner = change.owner();
@@ -113,7 +116,7 @@ final class EditChecks {
         }
       }
       if (error != null) {
-        return Refusal.of(Kind.MALFORMED, origin, error);
+        return Refusal.of(Kind.MALFORMED, zone, error);
       }
     }
     return null;
@@ -165,7 +168,7 @@ final class EditChecks {
         ? null
         : Refusal.of(
             Kind.SERIAL,
-            base.origin(),
+            base.id(),
             "SOA serial "
                 + Integer.toUnsignedString(serial)
                 + " is not greater than the current serial "
@@ -182,7 +185,7 @@ final class EditChecks {
       var after = change.after();
       if (change.type() == RrType.SOA) {
         return after == null
-            ? Refusal.of(Kind.INVALID, base.origin(), "the SOA record of a zone cannot be deleted")
+            ? Refusal.of(Kind.INVALID, base.id(), "the SOA record of a zone cannot be deleted")
             : serial(base, after);
       }
     }
@@ -197,7 +200,7 @@ final class EditChecks {
           && change.owner().equals(base.origin())) {
         return Refusal.of(
             Kind.INVALID,
-            base.origin(),
+            base.id(),
             base.origin()
                 + ": cannot delete the last NS record at the zone apex;"
                 + " add another NS record in the same change");

@@ -45,7 +45,7 @@ record OverlayProposer(
     for (var step : steps) {
       var error = registry.isPaused(step.zone()) ? null : error(step, steps);
       if (error != null) {
-        return Refusal.of(Kind.INVALID, step.zone().origin(), error);
+        return Refusal.of(Kind.INVALID, step.zone(), error);
       }
     }
     return null;

@@ -14,17 +14,20 @@ record Preconditions(OwnerLookup lookup) {
   ///
   /// @param version the zone's newest version, or null if the zone does not exist
   @Nullable Refusal refusal(Precondition precondition, @Nullable ZoneVersion version) {
-    var origin = precondition.origin();
+    var zone = precondition.zone();
+    var origin = zone.origin();
     if (precondition instanceof Precondition.ZoneAbsent) {
-      return version == null ? null : failed(origin, "zone " + origin + " already exists");
+      return version == null
+          ? null
+          : Refusal.of(Kind.PRECONDITION, zone, "zone " + origin + " already exists");
     }
     if (version == null) {
-      return Refusal.of(Kind.NO_SUCH_ZONE, origin, "zone " + origin + " does not exist");
+      return Refusal.of(Kind.NO_SUCH_ZONE, zone, "zone " + origin + " does not exist");
     }
     var error = error(precondition, version);
     return error == null
         ? null
-        : new Refusal(Kind.PRECONDITION, origin, List.of(error), rcode(precondition));
+        : new Refusal(Kind.PRECONDITION, zone, List.of(error), rcode(precondition));
   }
 
   private static int rcode(Precondition failed) {
@@ -38,24 +41,20 @@ record Preconditions(OwnerLookup lookup) {
     };
   }
 
-  private static Refusal failed(DomainName origin, String error) {
-    return Refusal.of(Kind.PRECONDITION, origin, error);
-  }
-
   private @Nullable String error(Precondition precondition, ZoneVersion version) {
     return switch (precondition) {
-      case Precondition.SerialIs(var origin, int serial) ->
+      case Precondition.SerialIs(var zone, int serial) ->
           version.serial() == serial
               ? null
               : "zone "
-                  + origin
+                  + zone.origin()
                   + " has serial "
                   + Integer.toUnsignedString(version.serial())
                   + ", but serial "
                   + Integer.toUnsignedString(serial)
                   + " was expected";
       case Precondition.ZoneExists _ -> null;
-      case Precondition.ZoneAbsent(var origin) -> "zone " + origin + " already exists";
+      case Precondition.ZoneAbsent(var zone) -> "zone " + zone.origin() + " already exists";
       case Precondition.RRsetExists(var _, var owner, int type) ->
           data(version, owner, type) != null ? null : text(owner, type) + " does not exist";
       case Precondition.RRsetAbsent(var _, var owner, int type) ->

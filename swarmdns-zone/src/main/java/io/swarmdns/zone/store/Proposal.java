@@ -1,6 +1,5 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// creation.
 public final class Proposal implements Proposed {
   private final List<ZoneStep> steps;
-  private final List<InView<ZoneResult>> results;
+  private final List<ZoneResult> results;
 
   /// The overlays that may differ from their base zones after this proposal.
   private final List<ZoneId> outdated;
@@ -18,17 +17,12 @@ public final class Proposal implements Proposed {
   Proposal(List<ZoneStep> steps, List<ZoneId> outdated) {
     this.outdated = List.copyOf(outdated);
     this.steps = List.copyOf(steps);
-    results = steps.stream().map(step -> new InView<>(step.zone(), step.result())).toList();
+    results = steps.stream().map(ZoneStep::result).toList();
   }
 
   /// Returns the computed result for each changed zone, in the form that followers apply. The list
   /// is empty if the changes have no effect.
   public List<ZoneResult> results() {
-    return results.stream().map(InView::value).toList();
-  }
-
-  /// Like [#results], but with the zone of each result.
-  public List<InView<ZoneResult>> resultsInViews() {
     return results;
   }
 
@@ -40,11 +34,6 @@ public final class Proposal implements Proposed {
         .findFirst()
         .map(ZoneStep::next)
         .orElse(null);
-  }
-
-  /// Like [#version(ZoneId)], for the default view.
-  public @Nullable ZoneVersion version(DomainName origin) {
-    return version(ZoneId.of(origin));
   }
 
   /// Returns the dynamic RRsets that a zone has before this proposal changes it.

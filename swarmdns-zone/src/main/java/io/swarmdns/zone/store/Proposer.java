@@ -1,7 +1,6 @@
 package io.swarmdns.zone.store;
 
 import io.swarmdns.system.ShellCommand;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Refusal.Kind;
@@ -67,11 +66,9 @@ final class Proposer {
   ///   throws, the caller must discard the steps that were added
   /// @return the refusal, or null if the changes are accepted
   @Nullable Refusal propose(
-      List<InView<ZoneChange>> changes,
-      List<InView<Precondition>> conditions,
-      List<ZoneStep> steps) {
+      List<ZoneChange> changes, List<Precondition> conditions, List<ZoneStep> steps) {
     for (var condition : conditions) {
-      var refusal = preconditions.refusal(condition.value(), newest.of(condition.zone()));
+      var refusal = preconditions.refusal(condition, newest.of(condition.zone()));
       if (refusal != null) {
         return refusal;
       }
@@ -80,12 +77,9 @@ final class Proposer {
     for (var change : changes) {
       Refusal refusal;
       try {
-        refusal =
-            seen.add(change.zone())
-                ? step(change.zone(), change.value(), steps)
-                : duplicateZone(change.zone());
+        refusal = seen.add(change.zone()) ? step(change, steps) : duplicateZone(change.zone());
       } catch (EditRefused e) {
-        refusal = Refusal.of(Kind.INVALID, change.zone().origin(), e.getMessage());
+        refusal = Refusal.of(Kind.INVALID, change.zone(), e.getMessage());
       }
       if (refusal != null) {
         return refusal;
@@ -96,39 +90,34 @@ final class Proposer {
 
   static Refusal duplicateZone(ZoneId zone) {
     return Refusal.of(
-        Kind.MALFORMED,
-        zone.origin(),
-        "zone " + zone + " occurs more than once in the same commit");
+        Kind.MALFORMED, zone, "zone " + zone + " occurs more than once in the same commit");
   }
 
-  private @Nullable Refusal step(ZoneId zone, ZoneChange change, List<ZoneStep> steps) {
+  private @Nullable Refusal step(ZoneChange change, List<ZoneStep> steps) {
+    var zone = change.zone();
     var base = newest.of(zone);
     return switch (change) {
       case ZoneChange.Create(ZoneVersion version) ->
           base == null
               ? replace(null, version, steps)
-              : Refusal.of(Kind.ZONE_EXISTS, change.origin(), "zone " + zone + " already exists");
+              : Refusal.of(Kind.ZONE_EXISTS, zone, "zone " + zone + " already exists");
       case ZoneChange.Replace(ZoneVersion version) -> replace(base, version, steps);
       case ZoneChange.Succeed(ZoneVersion version) -> succeed(base, version, steps);
       case ZoneChange.Restore(ZoneVersion version) -> place(base, version, steps);
-      case ZoneChange.Edit(DomainName origin, var edits) ->
+      case ZoneChange.Edit(var _, var edits) ->
           edit(
-              zone,
               change,
-              EditChecks.edits(origin, edits),
+              EditChecks.edits(zone, edits),
               draft -> EditResolver.set(draft, edits),
               steps);
-      case ZoneChange.Update update -> edit(zone, change, update.operations(), steps);
-      case ZoneChange.Authored authored -> edit(zone, change, authored.operations(), steps);
-      case ZoneChange.AuthoredDynamic(var authored, _) ->
-          edit(zone, change, authored.operations(), steps);
+      case ZoneChange.Update update -> edit(change, update.operations(), steps);
+      case ZoneChange.Authored authored -> edit(change, authored.operations(), steps);
       case ZoneChange.KeepingDynamic(var edit, _) ->
-          edit(zone, change, SteeringEdit.operationsOf(edit), steps);
-      case ZoneChange.Dynamic(var origin, var operations) ->
+          edit(change, SteeringEdit.operationsOf(edit), steps);
+      case ZoneChange.Dynamic(var _, var operations) ->
           edit(
-              zone,
               change,
-              EditChecks.operations(origin, operations),
+              EditChecks.operations(zone, operations),
               draft -> applyUpdate(draft, operations),
               steps);
       case ZoneChange.Sign sign -> base == null ? noSuchZone(zone) : sign(base, sign, steps);
@@ -146,7 +135,7 @@ final class Proposer {
   }
 
   private static Refusal noSuchZone(ZoneId zone) {
-    return Refusal.of(Kind.NO_SUCH_ZONE, zone.origin(), "zone " + zone + " does not exist");
+    return Refusal.of(Kind.NO_SUCH_ZONE, zone, "zone " + zone + " does not exist");
   }
 
   private @Nullable Refusal replace(
@@ -156,7 +145,7 @@ final class Proposer {
       if (signing.isPresent()) {
         return Refusal.of(
             Kind.PRECONDITION,
-            version.origin(),
+            version.id(),
             "the zone is signed, but its new content could not be signed;"
                 + " try again, and check: swarmctl dnssec status "
                 + ShellCommand.word(version.id()));
@@ -175,7 +164,7 @@ final class Proposer {
       if (version.serial() - base.serial() <= 0) {
         return Refusal.of(
             Kind.SERIAL,
-            version.origin(),
+            version.id(),
             "SOA serial "
                 + Integer.toUnsignedString(version.serial())
                 + " is not greater than the current serial "
@@ -183,7 +172,7 @@ final class Proposer {
       }
       if (base.isSigned() && version.isSigned()) {
         var refusal =
-            ResultChecks.invalid(version.origin(), validator.unsignedBy(base, version, List.of()));
+            ResultChecks.invalid(version.id(), validator.unsignedBy(base, version, List.of()));
         if (refusal != null) {
           return refusal;
         }
@@ -194,7 +183,7 @@ final class Proposer {
 
   @Nullable Refusal place(@Nullable ZoneVersion base, ZoneVersion version, List<ZoneStep> steps) {
     if (!lookup.hasSameHashSeed(version)) {
-      return Refusal.of(Kind.MALFORMED, version.origin(), WRONG_HASH_SEED);
+      return Refusal.of(Kind.MALFORMED, version.id(), WRONG_HASH_SEED);
     }
     steps.add(ZoneStep.replace(base, version));
     version.retain(); // the step needs its own reference, because the caller's is always released
@@ -202,15 +191,10 @@ final class Proposer {
   }
 
   private @Nullable Refusal edit(
-      ZoneId zone, ZoneChange edit, List<EditOperation> operations, List<ZoneStep> steps) {
-
-    var malformed = EditChecks.operations(edit.origin(), operations);
+      ZoneChange edit, List<EditOperation> operations, List<ZoneStep> steps) {
+    var malformed = EditChecks.operations(edit.zone(), operations);
     return edit(
-        zone,
-        edit,
-        malformed,
-        draft -> operations.forEach(it -> EditResolver.apply(draft, it)),
-        steps);
+        edit, malformed, draft -> operations.forEach(it -> EditResolver.apply(draft, it)), steps);
   }
 
   private static void applyUpdate(ZoneDraft draft, List<EditOperation> operations) {
@@ -223,20 +207,15 @@ final class Proposer {
   /// @param malformed the refusal from [EditChecks], or null if the edit is well-formed
   /// @param resolve applies the edit to the draft
   private @Nullable Refusal edit(
-      ZoneId zone,
       ZoneChange submitted,
       @Nullable Refusal malformed,
       Consumer<ZoneDraft> resolve,
       List<ZoneStep> steps) {
     var edit =
-        switch (submitted) {
-          case ZoneChange.AuthoredDynamic(var authored, _) -> authored;
-          case ZoneChange.KeepingDynamic(var inner, _) -> inner;
-          default -> submitted;
-        };
-    var base = newest.of(zone);
+        submitted instanceof ZoneChange.KeepingDynamic(var inner, _) ? inner : submitted;
+    var base = newest.of(edit.zone());
     if (base == null) {
-      return noSuchZone(zone);
+      return noSuchZone(edit.zone());
     }
     if (malformed != null) {
       return malformed;
@@ -253,16 +232,14 @@ final class Proposer {
       if (base.isSigned()) {
         return Refusal.of(
             Kind.BUSY,
-            base.origin(),
+            base.id(),
             "the whole zone is about to be signed again; retry the change shortly");
       }
       signing = Optional.empty();
     }
     if (base.isOverlay() && base.isSigned() && signing.isEmpty()) {
       return Refusal.of(
-          Kind.BUSY,
-          base.origin(),
-          "the overlay is about to be unsigned; retry the change shortly");
+          Kind.BUSY, base.id(), "the overlay is about to be unsigned; retry the change shortly");
     }
     var draft = draft(base);
     var overlay = overlays.begin(base, draft, edit);
@@ -337,7 +314,7 @@ final class Proposer {
 
   private static Refusal cannotSign(ZoneVersion base, IllegalStateException cause) {
     return Refusal.of(
-        Kind.INVALID, base.origin(), "this node cannot sign the zone: " + cause.getMessage());
+        Kind.INVALID, base.id(), "this node cannot sign the zone: " + cause.getMessage());
   }
 
   private @Nullable Refusal sign(ZoneVersion base, ZoneChange.Sign change, List<ZoneStep> steps) {
@@ -358,7 +335,7 @@ final class Proposer {
     var refusal = make(base, draft.changes(), steps);
     return refusal == null && isWhole
         ? ResultChecks.invalid(
-            base.origin(), signer.get().problems(Objects.requireNonNull(steps.getLast().next())))
+            base.id(), signer.get().problems(Objects.requireNonNull(steps.getLast().next())))
         : refusal;
   }
 
@@ -371,7 +348,7 @@ final class Proposer {
     try {
       next = edited(base, changes);
     } catch (EditRefused e) {
-      return Refusal.of(Kind.INVALID, base.origin(), e.getMessage());
+      return Refusal.of(Kind.INVALID, base.id(), e.getMessage());
     }
     steps.add(ZoneStep.edit(base, changes, next));
     return null;

@@ -1,16 +1,15 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 
 /// The reason why changes were rejected. Given the same zone content, every cluster node rejects
 /// the same changes for the same reason.
 ///
-/// @param origin the first zone whose change was rejected
+/// @param zone the first zone whose change was rejected
 /// @param errors messages that describe each problem, its location and how to fix it
 /// @param rcode the RFC 2136 §2.2 response code for a failed prerequisite, otherwise 0
-public record Refusal(Kind kind, DomainName origin, List<String> errors, int rcode)
-    implements Proposed {
+public record Refusal(Kind kind, ZoneId zone, List<String> errors, int rcode) implements Proposed {
   /// The category of the rejection.
   public enum Kind {
     /// The zone does not exist.
@@ -37,11 +36,11 @@ public record Refusal(Kind kind, DomainName origin, List<String> errors, int rco
     errors = List.copyOf(errors);
   }
 
-  public Refusal(Kind kind, DomainName origin, List<String> errors) {
-    this(kind, origin, errors, 0);
+  public Refusal(Kind kind, ZoneId zone, List<String> errors) {
+    this(kind, zone, errors, 0);
   }
 
-  static Refusal of(Kind kind, DomainName origin, String error) {
-    return new Refusal(kind, origin, List.of(error));
+  static Refusal of(Kind kind, ZoneId zone, String error) {
+    return new Refusal(kind, zone, List.of(error));
   }
 }

@@ -13,13 +13,11 @@ import org.jspecify.annotations.Nullable;
 record ResultAdopter(Proposer proposer, Proposer.Newest newest) {
   /// Like [Proposer#propose], but for results that another cluster node has computed. Checks only
   /// that the results are well-formed and consistent with the local zone content.
-  @Nullable Refusal adopt(List<InView<ZoneResult>> results, List<ZoneStep> steps) {
+  @Nullable Refusal adopt(List<ZoneResult> results, List<ZoneStep> steps) {
     Set<ZoneId> seen = new HashSet<>();
     for (var result : results) {
       var refusal =
-          seen.add(result.zone())
-              ? adopt(result.zone(), result.value(), steps)
-              : Proposer.duplicateZone(result.zone());
+          seen.add(result.zone()) ? adopt(result, steps) : Proposer.duplicateZone(result.zone());
       if (refusal != null) {
         return refusal;
       }
@@ -27,8 +25,8 @@ record ResultAdopter(Proposer proposer, Proposer.Newest newest) {
     return null;
   }
 
-  private @Nullable Refusal adopt(ZoneId zone, ZoneResult result, List<ZoneStep> steps) {
-    var base = newest.of(zone);
+  private @Nullable Refusal adopt(ZoneResult result, List<ZoneStep> steps) {
+    var base = newest.of(result.zone());
     var refusal = predecessorRefusal(result, base);
     if (refusal != null) {
       return refusal;
@@ -48,8 +46,8 @@ record ResultAdopter(Proposer proposer, Proposer.Newest newest) {
 
   private @Nullable Refusal adopt(
       ZoneResult.Edited edited, ZoneVersion base, List<ZoneStep> steps) {
-    var origin = edited.origin();
-    var refusal = EditChecks.changes(origin, edited.changes(), edited.successor().serial());
+    var zone = edited.zone();
+    var refusal = EditChecks.changes(zone, edited.changes(), edited.successor().serial());
     if (refusal != null) {
       return refusal;
     }
@@ -60,7 +58,7 @@ record ResultAdopter(Proposer proposer, Proposer.Newest newest) {
       if (here == null ? before != null : before == null || !here.isSame(change.type(), before)) {
         return Refusal.of(
             Kind.PREDECESSOR,
-            origin,
+            zone,
             change.owner()
                 + " type "
                 + change.type()
@@ -81,9 +79,9 @@ record ResultAdopter(Proposer proposer, Proposer.Newest newest) {
         ? null
         : Refusal.of(
             Kind.PREDECESSOR,
-            result.origin(),
+            result.zone(),
             "zone "
-                + result.origin()
+                + result.zone().origin()
                 + " has "
                 + text(here)
                 + " on this node, but the change is based on "
@@ -97,9 +95,9 @@ record ResultAdopter(Proposer proposer, Proposer.Newest newest) {
         ? null
         : Refusal.of(
             Kind.SUCCESSOR,
-            result.origin(),
+            result.zone(),
             "after the change, zone "
-                + result.origin()
+                + result.zone().origin()
                 + " would have "
                 + text(here)
                 + ", but "
@@ -113,10 +111,10 @@ record ResultAdopter(Proposer proposer, Proposer.Newest newest) {
 
   /// Returns the zone versions contained in the results. The store takes over one reference to each
   /// version.
-  static List<ZoneVersion> ownedVersionsOf(List<InView<ZoneResult>> results) {
+  static List<ZoneVersion> ownedVersionsOf(List<ZoneResult> results) {
     List<ZoneVersion> given = new ArrayList<>();
     for (var result : results) {
-      if (result.value() instanceof ZoneResult.Replaced replaced) {
+      if (result instanceof ZoneResult.Replaced replaced) {
         given.add(replaced.version());
       }
     }

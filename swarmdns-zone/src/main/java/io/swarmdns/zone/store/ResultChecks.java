@@ -1,6 +1,7 @@
 package io.swarmdns.zone.store;
 
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneChange.Unsigning;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,14 +42,14 @@ record ResultChecks(ZoneValidator validator, @Nullable ZoneVersion base, ZoneVer
         && (edit instanceof ZoneChange.Authored || edit instanceof ZoneChange.Dynamic)) {
       var errors = new ArrayList<>(validator.errorsInNewRecords(next, requested));
       errors.addAll(UnsignedZonemd.additionErrors(next, requested));
-      refusal = invalid(next.origin(), errors);
+      refusal = invalid(next.id(), errors);
     }
     if (refusal == null) {
       refusal = EditChecks.nameServerRefusal(before, changes);
     }
     boolean mayBeUnsigned = isZoneFile && !next.isSigned() || signer.isUnsigning(next.id());
     return refusal == null && before.isSigned() && !mayBeUnsigned
-        ? invalid(next.origin(), validator.unsignedBy(before, next, NoteKind.without(changes)))
+        ? invalid(next.id(), validator.unsignedBy(before, next, NoteKind.without(changes)))
         : refusal;
   }
 
@@ -57,7 +58,7 @@ record ResultChecks(ZoneValidator validator, @Nullable ZoneVersion base, ZoneVer
   private @Nullable Refusal newErrorsAt(ZoneVersion before, List<DomainName> owners) {
     var errors = validator.errorsAt(next, owners);
     if (errors.isEmpty() || validator.errorsAt(before, owners).isEmpty()) {
-      return invalid(next.origin(), errors);
+      return invalid(next.id(), errors);
     }
     return Stream.concat(Stream.of(List.<DomainName>of()), owners.stream().map(List::of))
         .map(names -> newErrors(zone -> validator.errorsAt(zone, names)))
@@ -73,10 +74,10 @@ record ResultChecks(ZoneValidator validator, @Nullable ZoneVersion base, ZoneVer
     if (base != null && !errors.isEmpty()) {
       errors.removeAll(check.apply(base));
     }
-    return invalid(next.origin(), errors);
+    return invalid(next.id(), errors);
   }
 
-  static @Nullable Refusal invalid(DomainName origin, List<String> errors) {
-    return errors.isEmpty() ? null : new Refusal(Refusal.Kind.INVALID, origin, errors);
+  static @Nullable Refusal invalid(ZoneId zone, List<String> errors) {
+    return errors.isEmpty() ? null : new Refusal(Refusal.Kind.INVALID, zone, errors);
   }
 }

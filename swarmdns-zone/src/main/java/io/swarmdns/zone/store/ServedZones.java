@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,8 +34,8 @@ import org.jspecify.annotations.Nullable;
 /// store's table is used directly.
 ///
 /// While a zone is being moved between placement groups, two stores can hold the zone. Queries are
-/// then answered from the group that is currently recorded as the zone's placement ([#placed]), and
-/// are relayed if this node has only the other copy, which receives no changes. Thread-safe.
+/// then answered from the group that is currently recorded as the zone's placement ([#placeZones]),
+/// and are relayed if this node has only the other copy, which receives no changes. Thread-safe.
 public final class ServedZones {
   private static final ZoneId ROOT = ZoneId.of(DomainName.ROOT);
 
@@ -67,7 +66,6 @@ public final class ServedZones {
 
   private volatile OutdatedGroups outdated = OutdatedGroups.NONE;
 
-  private volatile Set<DomainName> restricted = Set.of();
   private volatile Set<ZoneId> restrictedZones = Set.of();
   private volatile Set<ZoneId> markedPrivate = Set.of();
   private volatile Views views = Views.NONE;
@@ -139,11 +137,6 @@ public final class ServedZones {
         });
   }
 
-  /// Like [#lease(ZoneId)], for the default view.
-  public Optional<Lease<ZoneVersion>> lease(DomainName origin) {
-    return lease(ZoneId.of(origin));
-  }
-
   /// Returns the value of the EDNS EXPIRE option for a local version. See
   /// [Zone#secondsUntilExpiry].
   public long secondsUntilExpiry(ZoneVersion version) {
@@ -182,28 +175,13 @@ public final class ServedZones {
 
   /// Returns the local and remote zones with restricted access, such as catalog zones. Queries for
   /// these zones are refused unless the client's permission has been checked.
-  public Set<DomainName> restricted() {
-    return restricted;
-  }
-
-  /// Like [#restricted], but for all views.
   public Set<ZoneId> restrictedZones() {
     return restrictedZones;
   }
 
-  /// Replaces the set of [#restricted] zones.
-  public void restrict(Set<DomainName> origins) {
-    restrictZones(inDefaultView(origins));
-  }
-
-  /// Like [#restrict].
+  /// Replaces the [#restrictedZones].
   public void restrictZones(Set<ZoneId> zones) {
     restrictedZones = Set.copyOf(zones);
-    restricted =
-        zones.stream()
-            .filter(ZoneId::isInDefaultView)
-            .map(ZoneId::origin)
-            .collect(Collectors.toUnmodifiableSet());
   }
 
   /// Sets the zones that the cluster's settings list as private, whether they are local or remote.
@@ -242,10 +220,6 @@ public final class ServedZones {
     var zone = current().get(id);
     var version = zone == null ? null : zone.held();
     return version != null && version.isPrivate() || markedPrivate.contains(id);
-  }
-
-  static Set<ZoneId> inDefaultView(Set<DomainName> origins) {
-    return origins.stream().map(ZoneId::of).collect(Collectors.toSet());
   }
 
   /// Starts serving the zones of a placement group from the given store.
@@ -310,13 +284,6 @@ public final class ServedZones {
     }
   }
 
-  /// Like [#placeZones], for the default view.
-  public void placed(Map<DomainName, Integer> changed) {
-    var byId = new HashMap<ZoneId, Integer>();
-    changed.forEach((origin, group) -> byId.put(ZoneId.of(origin), group));
-    placeZones(byId);
-  }
-
   /// Sets whether this node's list of zones might be incomplete. If so, a name outside all known
   /// zones is treated as part of a remote zone in group 0.
   public void incomplete(boolean incomplete) {
@@ -337,11 +304,6 @@ public final class ServedZones {
       expected = Set.copyOf(zones);
       switchTo(tables, changed);
     }
-  }
-
-  /// Like [#expectZones], for the default view.
-  public void expect(Set<DomainName> origins) {
-    expectZones(inDefaultView(origins));
   }
 
   private void joinFirst() {

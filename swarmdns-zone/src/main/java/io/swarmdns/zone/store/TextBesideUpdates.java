@@ -17,10 +17,6 @@ public record TextBesideUpdates(ZoneVersion version, List<RRsetChange> left) {
   ///
   /// @param text the zone built from the zone file; this method takes over the caller's reference
   /// @param before the current zone, which the caller keeps alive during the call
-  public static TextBesideUpdates of(ZoneVersion text, ZoneVersion before, NameHash hasher) {
-    return of(text, before, DynamicMarks.all(before), hasher);
-  }
-
   /// @param dynamic the part of the current zone's dynamic RRsets to keep
   public static TextBesideUpdates of(
       ZoneVersion text, ZoneVersion before, UpdatedRRsets dynamic, NameHash hasher) {

@@ -78,7 +78,7 @@ public final class ZoneBranch {
   /// Checks changes from an untrusted source, before they are passed to [#of].
   ///
   /// @throws IllegalArgumentException if the old or the new data is malformed
-  public static void requireWellFormed(DomainName origin, List<RRsetChange> changes) {
+  public static void requireWellFormed(ZoneId zone, List<RRsetChange> changes) {
     for (var change : changes) {
       for (var data : new RRsetData[] {change.before(), change.after()}) {
         var operation =
@@ -86,7 +86,7 @@ public final class ZoneBranch {
                 ? new EditOperation.DeleteRRset(change.owner(), change.type())
                 : new EditOperation.SetRRset(
                     change.owner(), change.type(), data.ttlSeconds(), data.records());
-        var refusal = EditChecks.operations(origin, List.of(operation));
+        var refusal = EditChecks.operations(zone, List.of(operation));
         if (refusal != null) {
           throw new IllegalArgumentException(refusal.errors().getFirst());
         }

@@ -58,11 +58,6 @@ public final class ZoneBuilder implements RecordSink, AutoCloseable {
   private List<DuplicateRecord> someDuplicates = List.of();
 
   /// @param hasher the name hash function of the store that will serve the zone
-  public ZoneBuilder(DomainName origin, NameHash hasher) {
-    this(origin, new Workbench(hasher));
-  }
-
-  /// @param hasher the name hash function of the store that will serve the zone
   public ZoneBuilder(ZoneId zone, NameHash hasher) {
     this(zone, new Workbench(hasher));
   }
@@ -70,11 +65,6 @@ public final class ZoneBuilder implements RecordSink, AutoCloseable {
   /// Creates a builder that reuses existing buffers.
   ///
   /// @param workbench the buffers, which must not be used for anything else until the zone is built
-  public ZoneBuilder(DomainName origin, Workbench workbench) {
-    this(ZoneId.of(origin), workbench);
-  }
-
-  /// Like [#ZoneBuilder(DomainName, Workbench)].
   public ZoneBuilder(ZoneId zone, Workbench workbench) {
     this.id = zone;
     this.origin = zone.origin();

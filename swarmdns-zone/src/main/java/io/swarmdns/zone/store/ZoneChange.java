@@ -1,59 +1,55 @@
 package io.swarmdns.zone.store;
 
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /// A change to one zone, as passed to [ZoneStore#commit] or [ZoneStore#propose].
 public sealed interface ZoneChange {
-  DomainName origin();
+  ZoneId zone();
 
-  /// Creates a zone with the given content. Rejected if the zone already exists.
-  ///
-  /// @param version see [Replace]
-  record Create(ZoneVersion version) implements ZoneChange {
+  /// Returns the zone versions that the changes contain.
+  static List<ZoneVersion> versionsOf(List<ZoneChange> changes) {
+    var versions = new ArrayList<ZoneVersion>();
+    for (var change : changes) {
+      if (change instanceof WholeZone whole) {
+        versions.add(whole.version());
+      }
+    }
+    return versions;
+  }
+
+  /// A change that supplies the zone's whole content.
+  sealed interface WholeZone extends ZoneChange {
+    /// Returns a version built with the store's hasher. The store takes over the caller's
+    /// reference, and releases it if the change is rejected.
+    ZoneVersion version();
+
     @Override
-    public DomainName origin() {
-      return version.origin();
+    default ZoneId zone() {
+      return version().id();
     }
   }
+
+  /// Creates a zone with the given content. Rejected if the zone already exists.
+  record Create(ZoneVersion version) implements WholeZone {}
 
   /// Replaces the zone's content regardless of its current serial, or creates the zone if it does
   /// not exist.
-  ///
-  /// @param version a version built with the store's hasher; the store takes over the caller's
-  ///   reference, and releases it if the change is rejected
-  record Replace(ZoneVersion version) implements ZoneChange {
-    @Override
-    public DomainName origin() {
-      return version.origin();
-    }
-  }
+  record Replace(ZoneVersion version) implements WholeZone {}
 
   /// Replaces the zone's content with a newer version, or creates the zone if it does not exist.
   /// Rejected if the SOA serial would not increase (RFC 1982), because secondary servers detect
   /// changes by the serial. A version with the zone's current serial and content is accepted and
   /// has no effect.
-  ///
-  /// @param version see [Replace]
-  record Succeed(ZoneVersion version) implements ZoneChange {
-    @Override
-    public DomainName origin() {
-      return version.origin();
-    }
-  }
+  record Succeed(ZoneVersion version) implements WholeZone {}
 
   /// Replaces the zone's content without validation. Used for a version that was transferred from a
   /// primary server, or that was already validated before a restart.
-  ///
-  /// @param version see [Replace]
-  record Restore(ZoneVersion version) implements ZoneChange {
-    @Override
-    public DomainName origin() {
-      return version.origin();
-    }
-  }
+  record Restore(ZoneVersion version) implements WholeZone {}
 
   /// Creates, replaces or deletes RRsets in a zone. The store increases the SOA serial (RFC 1982),
   /// unless the edits set an SOA record with a greater serial. Edits that have no effect leave the
@@ -63,7 +59,7 @@ public sealed interface ZoneChange {
   /// zone would lose its SOA record or the last NS record at its apex.
   ///
   /// @param edits the edits, which are applied atomically; each RRset may occur only once
-  record Edit(DomainName origin, List<RRsetEdit> edits) implements ZoneChange {
+  record Edit(ZoneId zone, List<RRsetEdit> edits) implements ZoneChange {
     public Edit {
       edits = List.copyOf(edits);
     }
@@ -74,39 +70,26 @@ public sealed interface ZoneChange {
   ///
   /// @param operations the operations, which are applied in order
   /// @param unsigning whether the change may leave a signed zone unsigned
-  record Update(DomainName origin, List<EditOperation> operations, Unsigning unsigning)
+  record Update(ZoneId zone, List<EditOperation> operations, Unsigning unsigning)
       implements ZoneChange {
     public Update {
       operations = List.copyOf(operations);
     }
 
     /// Creates a change that is rejected if it would leave a signed zone unsigned.
-    public Update(DomainName origin, List<EditOperation> operations) {
-      this(origin, operations, Unsigning.REFUSED);
+    public Update(ZoneId zone, List<EditOperation> operations) {
+      this(zone, operations, Unsigning.REFUSED);
     }
   }
 
   /// Like [Update], but for records that a client has just written, and not for earlier content
   /// that is restored. The change must also pass [ZoneValidator#errorsInNewRecords].
-  record Authored(DomainName origin, List<EditOperation> operations) implements ZoneChange {
+  record Authored(ZoneId zone, List<EditOperation> operations) implements ZoneChange {
     public Authored {
       operations = List.copyOf(operations);
     }
   }
 
-  /// Applies an edit, and adds RRsets that it writes to the [UpdatedRRsets], as a DNS UPDATE does.
-  ///
-  /// @param rrsets the RRsets that become or stay dynamic
-  record AuthoredDynamic(Authored edit, Set<UpdatedRRsets.Key> rrsets) implements ZoneChange {
-    public AuthoredDynamic {
-      rrsets = Set.copyOf(rrsets);
-    }
-
-    @Override
-    public DomainName origin() {
-      return edit.origin();
-    }
-  }
 
   /// Applies an edit in which RRsets stay dynamic if they only get a new TTL, or if their records
   /// are only disabled or enabled.
@@ -120,14 +103,14 @@ public sealed interface ZoneChange {
     }
 
     @Override
-    public DomainName origin() {
-      return edit.origin();
+    public ZoneId zone() {
+      return edit.zone();
     }
   }
 
   /// Like [Authored], but for a DNS UPDATE message. Operations that RFC 2136 §3.4.2 requires a
   /// server to ignore are skipped ([IgnoredUpdates]).
-  record Dynamic(DomainName origin, List<EditOperation> operations) implements ZoneChange {
+  record Dynamic(ZoneId zone, List<EditOperation> operations) implements ZoneChange {
     public Dynamic {
       operations = List.copyOf(operations);
     }
@@ -142,14 +125,14 @@ public sealed interface ZoneChange {
   ///
   /// @param names the names whose signatures are checked in addition to those at the apex
   /// @param isAnew whether to process the whole zone, for example to switch between NSEC and NSEC3
-  record Sign(DomainName origin, List<DomainName> names, boolean isAnew) implements ZoneChange {
+  record Sign(ZoneId zone, List<DomainName> names, boolean isAnew) implements ZoneChange {
     public Sign {
       names = List.copyOf(names);
     }
   }
 
   /// Sets or removes the [PrivacyMark]. The records and the serial stay the same.
-  record Privacy(DomainName origin, boolean isPrivate) implements ZoneChange {}
+  record Privacy(ZoneId zone, boolean isPrivate) implements ZoneChange {}
 
   /// Specifies whether an edit may turn a signed zone into an unsigned one.
   enum Unsigning {
@@ -164,5 +147,5 @@ public sealed interface ZoneChange {
   }
 
   /// Removes a zone. Has no effect if the zone does not exist.
-  record Remove(DomainName origin) implements ZoneChange {}
+  record Remove(ZoneId zone) implements ZoneChange {}
 }

@@ -1,6 +1,6 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import org.jspecify.annotations.Nullable;
 
 /// Receives every committed zone change, in commit order. The committing thread calls the listener
@@ -13,5 +13,5 @@ public interface ZoneListener {
   ///
   /// @param before the previous version, or null if the zone was created
   /// @param after the new version, or null if the zone was removed
-  void changed(DomainName origin, @Nullable ZoneVersion before, @Nullable ZoneVersion after);
+  void changed(ZoneId zone, @Nullable ZoneVersion before, @Nullable ZoneVersion after);
 }

@@ -19,7 +19,7 @@ final class ZonePublisher {
   private final NameHash hasher;
   private final ZoneGroup group;
   private final Epochs epochs;
-  private final List<ZoneChangeListener> listeners = new CopyOnWriteArrayList<>();
+  private final List<ZoneListener> listeners = new CopyOnWriteArrayList<>();
   private volatile ZoneTable current;
   private volatile SteeringIndexer indexer;
 
@@ -39,7 +39,7 @@ final class ZonePublisher {
     return current;
   }
 
-  void subscribe(ZoneChangeListener listener) {
+  void subscribe(ZoneListener listener) {
     listeners.add(listener);
   }
 

@@ -1,6 +1,6 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// passes the result to [ZoneStore#apply] and obtains the successor version, without repeating the
 /// leader's validation or signing.
 public sealed interface ZoneResult {
-  DomainName origin();
+  ZoneId zone();
 
   /// Identifies the zone's content before the change, or is null if the zone did not exist.
   @Nullable VersionStamp predecessor();
@@ -20,10 +20,7 @@ public sealed interface ZoneResult {
   ///
   /// @param changes one change per RRset, in no particular order
   record Edited(
-      DomainName origin,
-      VersionStamp predecessor,
-      VersionStamp successor,
-      List<RRsetChange> changes)
+      ZoneId zone, VersionStamp predecessor, VersionStamp successor, List<RRsetChange> changes)
       implements ZoneResult {
     public Edited {
       changes = List.copyOf(changes);
@@ -38,13 +35,13 @@ public sealed interface ZoneResult {
   record Replaced(@Nullable VersionStamp predecessor, VersionStamp successor, ZoneVersion version)
       implements ZoneResult {
     @Override
-    public DomainName origin() {
-      return version.origin();
+    public ZoneId zone() {
+      return version.id();
     }
   }
 
   /// The zone was removed.
-  record Removed(DomainName origin, VersionStamp predecessor) implements ZoneResult {
+  record Removed(ZoneId zone, VersionStamp predecessor) implements ZoneResult {
     @Override
     public @Nullable VersionStamp successor() {
       return null;

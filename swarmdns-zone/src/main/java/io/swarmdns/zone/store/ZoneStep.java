@@ -91,13 +91,13 @@ final class ZoneStep {
     var after = next;
     if (changes != null) {
       return new ZoneResult.Edited(
-          zone.origin(),
+          zone,
           Objects.requireNonNull(predecessor),
           VersionStamp.of(Objects.requireNonNull(after)),
           changes);
     }
     return after == null
-        ? new ZoneResult.Removed(zone.origin(), Objects.requireNonNull(predecessor))
+        ? new ZoneResult.Removed(zone, Objects.requireNonNull(predecessor))
         : new ZoneResult.Replaced(predecessor, VersionStamp.of(after), after);
   }
 

@@ -16,7 +16,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
@@ -145,11 +144,6 @@ public final class ZoneStore {
     return epochs.lease(() -> currentVersion(zone));
   }
 
-  /// Like [#lease(ZoneId)], for the default view.
-  public Optional<Lease<ZoneVersion>> lease(DomainName origin) {
-    return lease(ZoneId.of(origin));
-  }
-
   /// Returns the record types at a name, with one RRSIG entry for all signatures. The list is empty
   /// if the name or the zone does not exist.
   public List<Integer> types(ZoneId zone, DomainName owner) {
@@ -162,11 +156,6 @@ public final class ZoneStore {
       return new ZoneDraft(version, new OwnerLookup(hasher), new NodeRRsets(zone.origin()))
           .types(owner);
     }
-  }
-
-  /// Like [#types(ZoneId, DomainName)], for the default view.
-  public List<Integer> types(DomainName origin, DomainName owner) {
-    return types(ZoneId.of(origin), owner);
   }
 
   /// Sets the time since the zones were last confirmed to be current. If this time exceeds a zone's
@@ -194,11 +183,6 @@ public final class ZoneStore {
     publisher.expiryChanged();
   }
 
-  /// Like [#expireZones], for the default view.
-  public void expire(Set<DomainName> origins) {
-    expireZones(ServedZones.inDefaultView(origins));
-  }
-
   /// Returns the expire timers of the secondary zones, which the EDNS EXPIRE option reports.
   public ExpireTimers expireTimers() {
     return group.timers();
@@ -218,11 +202,6 @@ public final class ZoneStore {
   /// all zones, unless [#silentSeconds] is 0.
   public List<ZoneId> expiredZones() {
     return group.expiredBySilence(current());
-  }
-
-  /// Like [#expiredZones], for the default view.
-  public List<DomainName> expired() {
-    return expiredZones().stream().filter(ZoneId::isInDefaultView).map(ZoneId::origin).toList();
   }
 
   /// Returns the publisher, whose table may only be changed under this store's commit lock.
@@ -254,17 +233,8 @@ public final class ZoneStore {
   }
 
   /// Registers a listener for all subsequent changes.
-  public void addListener(ZoneChangeListener listener) {
+  public void addListener(ZoneListener listener) {
     publisher.subscribe(listener);
-  }
-
-  /// Like [#addListener], for the zones of the default view.
-  public void subscribe(ZoneListener listener) {
-    addListener((zone, before, after) -> {
-      if (zone.isInDefaultView()) {
-        listener.changed(zone.origin(), before, after);
-      }
-    });
   }
 
   /// Validates and publishes the changes atomically. The list must not contain more than one change
@@ -275,14 +245,9 @@ public final class ZoneStore {
   /// method throws because memory is exhausted or a validator fails.
   ///
   /// @throws IllegalStateException if proposals are pending
-  public synchronized Commit commitInViews(List<InView<ZoneChange>> changes) {
+  public synchronized Commit commit(List<ZoneChange> changes) {
     return commitNow(
-        InView.versionsOf(changes), steps -> proposer.propose(changes, List.of(), steps));
-  }
-
-  /// Like [#commitInViews], for the zones that [InView#of(ZoneChange)] selects.
-  public Commit commit(List<ZoneChange> changes) {
-    return commitInViews(changes.stream().map(InView::of).toList());
+        ZoneChange.versionsOf(changes), steps -> proposer.propose(changes, List.of(), steps));
   }
 
   /// Waits until no proposal is pending, and then calls [#commit].
@@ -310,18 +275,13 @@ public final class ZoneStore {
   ///
   /// @throws IllegalStateException if proposals are pending; a node must discard its proposals when
   ///   it becomes a follower
-  public Commit applyInViews(List<InView<ZoneResult>> results) {
+  public Commit apply(List<ZoneResult> results) {
     results.forEach(result -> precomputeDigest(result.zone()));
     synchronized (this) {
       return commitNow(
           ResultAdopter.ownedVersionsOf(results),
           steps -> new ResultAdopter(proposer, this::newest).adopt(results, steps));
     }
-  }
-
-  /// Like [#applyInViews], for the zones that [InView#of(ZoneResult)] selects.
-  public Commit apply(List<ZoneResult> results) {
-    return applyInViews(results.stream().map(InView::of).toList());
   }
 
   /// Adds the steps of a commit to a list. Returns the refusal, or null on success.
@@ -366,46 +326,22 @@ public final class ZoneStore {
   ///
   /// @param preconditions the conditions that must hold before the changes are applied
   /// @return a [Proposal], which the caller must publish or discard, or a [Refusal]
-  public Proposed proposeInViews(
-      List<InView<ZoneChange>> changes, List<InView<Precondition>> preconditions) {
+  public Proposed propose(List<ZoneChange> changes, List<Precondition> preconditions) {
     return withDigests(
         changes, () -> proposeDigested(changes, preconditions, proposer.overlays()::derive));
   }
 
-  /// Like [#proposeInViews], for the zones that [InView#of(ZoneChange)] selects.
-  public Proposed propose(List<ZoneChange> changes, List<Precondition> preconditions) {
-    return proposeInViews(
-        changes.stream().map(InView::of).toList(), preconditions.stream().map(InView::of).toList());
-  }
-
   /// Performs a dry run: proposes the changes, passes the outcome to `reader`, and withdraws the
-  /// proposal. This also works on a node that is not the leader.
+  /// proposal. Overlays follow their base zones, as they do in a commit. This also works on a node
+  /// that is not the leader.
   ///
   /// @param reader receives the outcome; this function runs under the commit lock and so blocks all
   ///   zone changes
-  public <T> T previewInViews(
-      List<InView<ZoneChange>> changes,
-      List<InView<Precondition>> preconditions,
-      Function<Proposed, T> reader) {
-    return dryRun(changes, preconditions, _ -> {}, reader);
-  }
-
-  /// Like [#previewInViews], but the overlays follow their base zones, as they do in a commit.
-  public <T> T previewWithOverlays(
-      List<InView<ZoneChange>> changes,
-      List<InView<Precondition>> preconditions,
-      Function<Proposed, T> reader) {
-    return dryRun(changes, preconditions, proposer.overlays()::derive, reader);
-  }
-
-  private <T> T dryRun(
-      List<InView<ZoneChange>> changes,
-      List<InView<Precondition>> preconditions,
-      Consumer<List<ZoneStep>> derive,
-      Function<Proposed, T> reader) {
+  public <T> T preview(
+      List<ZoneChange> changes, List<Precondition> preconditions, Function<Proposed, T> reader) {
     Function<List<ZoneStep>, List<ZoneId>> withoutOutdated =
         steps -> {
-          derive.accept(steps);
+          var _ = proposer.overlays().derive(steps);
           return List.of();
         };
     return withDigests(
@@ -424,19 +360,10 @@ public final class ZoneStore {
         });
   }
 
-  /// Like [#previewInViews], for the zones that [InView#of(ZoneChange)] selects.
-  public <T> T preview(
-      List<ZoneChange> changes, List<Precondition> preconditions, Function<Proposed, T> reader) {
-    return previewInViews(
-        changes.stream().map(InView::of).toList(),
-        preconditions.stream().map(InView::of).toList(),
-        reader);
-  }
-
   /// Computes the zone digests that the changes need, and then runs `work`, which acquires the
   /// commit lock.
-  private <T> T withDigests(List<InView<ZoneChange>> changes, Supplier<T> work) {
-    var given = InView.versionsOf(changes);
+  private <T> T withDigests(List<ZoneChange> changes, Supplier<T> work) {
+    var given = ZoneChange.versionsOf(changes);
     try {
       given.forEach(ZoneVersion::digest);
       changes.forEach(change -> precomputeDigest(change.zone()));
@@ -459,8 +386,8 @@ public final class ZoneStore {
 
   /// @param derive appends the steps of overlays, and returns the overlays that stay outdated
   private synchronized Proposed proposeDigested(
-      List<InView<ZoneChange>> changes,
-      List<InView<Precondition>> preconditions,
+      List<ZoneChange> changes,
+      List<Precondition> preconditions,
       Function<List<ZoneStep>, List<ZoneId>> derive) {
     for (var change : changes) {
       var base = newest(change.zone());
@@ -584,11 +511,6 @@ public final class ZoneStore {
         replaceImage(before, ImageCompaction.imageOf(before, hasher));
       }
     }
-  }
-
-  /// Like [#fold(ZoneId)], for the default view.
-  public void fold(DomainName origin) {
-    fold(ZoneId.of(origin));
   }
 
   /// Replaces the base image of `before` with the compacted image, keeping any later edits.

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ParsedName;
 import io.swarmdns.zone.name.ZoneId;
@@ -190,18 +189,6 @@ public final class ZoneTable {
     }
   }
 
-  /// Finds the closest enclosing zone of the name's suffix that starts at label `from`. Returns the
-  /// index of the label at which that zone's origin starts, or -1 if no zone encloses the suffix.
-  /// Does not allocate.
-  public int apexLabel(ParsedName name, int from) {
-    for (int label = Math.max(from, firstApexLabel(name)); label <= lastApexLabel(name); label++) {
-      if (at(name, label) != null) {
-        return label;
-      }
-    }
-    return -1;
-  }
-
   /// Returns a lower bound for the index of a label at which a zone's origin starts.
   int firstApexLabel(ParsedName name) {
     return name.labelCount() - deepest;
@@ -212,12 +199,8 @@ public final class ZoneTable {
     return name.labelCount() - shallowest;
   }
 
-  /// Returns the default view's zone whose origin equals the name's suffix that starts at `label`,
-  /// or null. Does not allocate.
-  public @Nullable Zone at(ParsedName name, int label) {
-    return at(name, label, ZoneId.DEFAULT_VIEW);
-  }
-
+  /// Returns the view's zone whose origin equals the name's suffix that starts at `label`, or null.
+  /// Does not allocate.
   @Nullable Zone at(ParsedName name, int label, String view) {
     long hash = name.hash(label) + offsetOf(view);
     var zones = segments[segment(hash, segments)];
@@ -234,11 +217,6 @@ public final class ZoneTable {
       }
       slot = slot + 1 & zones.length - 1;
     }
-  }
-
-  /// Returns the zone with this origin in the default view, or null.
-  public @Nullable Zone get(DomainName origin) {
-    return get(ZoneId.of(origin));
   }
 
   public @Nullable Zone get(ZoneId id) {

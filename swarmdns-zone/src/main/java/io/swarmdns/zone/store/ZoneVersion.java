@@ -77,12 +77,7 @@ public final class ZoneVersion extends Counted {
   ///
   /// @throws IllegalArgumentException if the memory at `address` is not an image with the current
   ///   layout and the given length and origin
-  public static ZoneVersion ofImage(Region region, long address, long length, DomainName origin) {
-    return of(ZoneImage.at(region, address, length, ZoneId.of(origin)));
-  }
-
-  /// Like [#ofImage(Region, long, long, DomainName)], for a zone in any view.
-  public static ZoneVersion ofImageInView(Region region, long address, long length, ZoneId id) {
+  public static ZoneVersion ofImage(Region region, long address, long length, ZoneId id) {
     return of(ZoneImage.at(region, address, length, id));
   }
 
@@ -380,11 +375,6 @@ public final class ZoneVersion extends Counted {
       }
     }
     return image.find(hash, relativeName, length);
-  }
-
-  /// Prefetches the hash bucket that [#find] will read.
-  public long touchBucket(long hash) {
-    return Memory.getLong(bucketAddress(hash));
   }
 
   /// Returns the address of the hash bucket that [#find] will read.

@@ -101,10 +101,6 @@ public final class RdataForm {
     return littleKnown;
   }
 
-  boolean hasFields() {
-    return fields.length > 0;
-  }
-
   boolean isLeftToDnsjava() {
     return leftToDnsjava;
   }

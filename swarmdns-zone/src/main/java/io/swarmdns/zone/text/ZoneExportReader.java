@@ -16,22 +16,12 @@ public final class ZoneExportReader {
 
   private ZoneExportReader() {}
 
-  /// Reads a zone or a part of a zone. See [ZoneTextReader#read] for the other parameters.
+  /// Reads a zone or a part of a zone, with the meaning that its exporter gave it. See
+  /// [ZoneTextReader#read] for the other parameters.
   ///
   /// @param directories the directories from which `$INCLUDE` may read; the first directory has the
   ///   role of a node's zone directory. If the list is empty, `$INCLUDE` is rejected
   /// @return the included files
-  public static List<SourceFile> read(
-      TextSource text,
-      List<Path> directories,
-      DomainName origin,
-      RecordSink sink,
-      Problems problems)
-      throws IOException {
-    return read(text, ExportDialect.STANDARD, directories, origin, sink, problems);
-  }
-
-  /// Reads a file with the meaning that its exporter gave it.
   public static List<SourceFile> read(
       TextSource text,
       ExportDialect dialect,

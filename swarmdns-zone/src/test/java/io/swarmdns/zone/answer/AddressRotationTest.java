@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.swarmdns.zone.answer.Batch.Transport;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.steer.SteeringPlan;
 import io.swarmdns.zone.store.EditOperation;
@@ -141,7 +142,7 @@ final class AddressRotationTest {
       zone.steer("*.wild", plan);
       var rdata = addresses.stream().map(it -> InetAddress.ofLiteral(it).getAddress()).toList();
       var set = new EditOperation.SetRRset(SteeringFixture.name("static"), Type.A, 60, rdata);
-      zone.commit(new ZoneChange.Update(SteeringFixture.ORIGIN, List.of(set)));
+      zone.commit(new ZoneChange.Update(ZoneId.of(SteeringFixture.ORIGIN), List.of(set)));
       var key = zone.sign(SigningPlan.Denial.NSEC3);
       zone.responder.responder.settings(ROTATING);
       List<List<String>> orders = new ArrayList<>();

@@ -7,6 +7,7 @@ import io.swarmdns.zone.answer.Batch.Transport;
 import io.swarmdns.zone.cookie.CookieSecrets;
 import io.swarmdns.zone.limit.RateLimiting;
 import io.swarmdns.zone.limit.RateLimits;
+import io.swarmdns.zone.limit.RatePolicy;
 import io.swarmdns.zone.limit.RateTable;
 import io.swarmdns.zone.memory.Epochs;
 import io.swarmdns.zone.memory.Memory;
@@ -176,7 +177,9 @@ final class AllocationTest {
   void aMillionQueriesOfEveryKindAllocateNothing() {
     var limits = new RateLimits(1000, 1000, 1000, 1000, 1000, 2, 24, 56, List.of());
     ZONES.forEach((kind, zone) -> {
-      var limiting = new RateLimiting(limits, new RateTable(1 << 16));
+      var limiting =
+          new RateLimiting(
+              limits, new RatePolicy(0, 0, RatePolicy.Mode.ENFORCE), new RateTable(1 << 16));
       var settings =
           new ResponderSettings(
               1232, new byte[] {'n'}, "v", "i", true, 100, CookieSecrets.random(), limiting);
@@ -187,7 +190,7 @@ final class AllocationTest {
               ZoneId.of(DomainName.parse("example.test")),
               new ExpireTimers.Timer(Long.MAX_VALUE, false));
       var served = new ServedZones(store);
-      served.placed(Map.of(DomainName.parse("elsewhere.test"), 1));
+      served.placeZones(Map.of(ZoneId.ofOrigin("elsewhere.test"), 1));
       try (var fixture = new ResponderFixture(settings, store, served)) {
         for (var freshness : Freshness.values()) {
           served.freshness(freshness);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.swarmdns.zone.answer.Batch.Transport;
 import io.swarmdns.zone.limit.RateLimiting;
 import io.swarmdns.zone.limit.RateLimits;
+import io.swarmdns.zone.limit.RatePolicy;
 import io.swarmdns.zone.limit.RateTable;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -125,7 +126,9 @@ final class ClientSubnetTest {
   @Test
   void changingTheSubnetDoesNotEvadeTheRateLimit() {
     var limits = new RateLimits(5, 5, 5, 5, 5, 1, 24, 56, List.of());
-    var limiting = new RateLimiting(limits, new RateTable(1 << 10));
+    var limiting =
+        new RateLimiting(
+            limits, new RatePolicy(0, 0, RatePolicy.Mode.ENFORCE), new RateTable(1 << 10));
     var settings = new ResponderSettings(1232, new byte[0], "", "", false, 100, null, limiting);
     var subnets = IntStream.range(0, 60).mapToObj("00011800cb%02x00"::formatted).toList();
     try (var limited = new ResponderFixture(settings, ORIGIN, ZONE)) {

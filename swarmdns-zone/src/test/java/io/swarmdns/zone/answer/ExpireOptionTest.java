@@ -64,7 +64,7 @@ final class ExpireOptionTest {
     int seconds = expire(APEX, Type.SOA, REQUEST).getFirst();
     assertTrue(
         seconds <= 10_000 && seconds >= (end - System.currentTimeMillis()) / 1_000, seconds + " s");
-    fixture.store.expire(Set.of(ORIGIN));
+    fixture.store.expireZones(Set.of(ZoneId.of(ORIGIN)));
     assertEquals(List.of(), expire(APEX, Type.SOA, REQUEST));
   }
 
@@ -73,12 +73,12 @@ final class ExpireOptionTest {
     fixture.store.silentFor(400);
     assertEquals(List.of(86_000), expire(APEX, Type.SOA, REQUEST));
     fixture.store.silentFor(90_000);
-    assertEquals(List.of(ORIGIN), fixture.store.expired());
+    assertEquals(List.of(ZoneId.of(ORIGIN)), fixture.store.expiredZones());
     fixture
         .store
         .expireTimers()
         .set(ZoneId.of(ORIGIN), new ExpireTimers.Timer(Long.MAX_VALUE, true));
     assertEquals(List.of(86_400), expire(APEX, Type.SOA, REQUEST));
-    assertEquals(List.of(), fixture.store.expired());
+    assertEquals(List.of(), fixture.store.expiredZones());
   }
 }

@@ -9,6 +9,7 @@ import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ParsedName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.SortKey;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Commit;
 import io.swarmdns.zone.store.NodeNames;
 import io.swarmdns.zone.store.OwnerNode;
@@ -73,10 +74,10 @@ class LookupModelTest {
         edits.removeIf(e -> e.owner().equals(edit.owner()) && e.type() == edit.type());
         edits.add(edit);
       }
-      var commit = store.commit(List.of(new ZoneChange.Edit(ORIGIN, edits)));
+      var commit = store.commit(List.of(new ZoneChange.Edit(ZoneId.of(ORIGIN), edits)));
       assertInstanceOf(Commit.Done.class, commit);
       if (random.nextInt(30) == 0) {
-        store.fold(ORIGIN);
+        store.fold(ZoneId.of(ORIGIN));
       }
       compare("seed " + seed + " round " + round, random);
     }
@@ -125,7 +126,7 @@ class LookupModelTest {
   }
 
   private ZoneVersion build() {
-    try (var builder = new ZoneBuilder(ORIGIN, hasher)) {
+    try (var builder = new ZoneBuilder(ZoneId.of(ORIGIN), hasher)) {
       for (var owner : model.owners()) {
         for (int type : model.types(owner)) {
           byte[] wire = owner.wire();
@@ -146,7 +147,7 @@ class LookupModelTest {
     for (int i = 0; i < 30; i++) {
       asked.add(randomName(random));
     }
-    try (var lease = store.lease(ORIGIN).orElseThrow()) {
+    try (var lease = store.lease(ZoneId.of(ORIGIN)).orElseThrow()) {
       for (var each : asked) {
         compare(where, lease.get(), each, RrType.A);
         compare(where, lease.get(), each, RrType.DS);

@@ -9,6 +9,7 @@ import io.swarmdns.testkit.cost.LinearCost;
 import io.swarmdns.zone.cookie.CookieSecrets;
 import io.swarmdns.zone.limit.RateLimiting;
 import io.swarmdns.zone.limit.RateLimits;
+import io.swarmdns.zone.limit.RatePolicy;
 import io.swarmdns.zone.limit.RateTable;
 import java.util.Arrays;
 import java.util.List;
@@ -66,6 +67,7 @@ final class MessageFuzzTest {
           CookieSecrets.random(),
           new RateLimiting(
               new RateLimits(1, 1, 1, 1, 1, 2, 24, 56, List.of()),
+              new RatePolicy(0, 0, RatePolicy.Mode.ENFORCE),
               new RateTable(RateTable.BYTES_MIN)));
 
   @FuzzTest

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Commit;
 import io.swarmdns.zone.store.DenialChains;
 import io.swarmdns.zone.store.RRsetEdit;
@@ -50,7 +51,7 @@ class Nsec3ProofsTest {
     var edit =
         new RRsetEdit(DenialChains.nsec3Owner(origin, hash), RrType.NSEC3, 300, List.of(rdata));
     // Without a signature for the new SOA record, the zone would count as unsigned.
-    var zone = Objects.requireNonNull(store.current().get(origin));
+    var zone = Objects.requireNonNull(store.current().get(ZoneId.of(origin)));
     int serial = zone.current().serial() + 1;
     var soa = apexEdit(RrType.SOA, "0000%08x".formatted(serial) + "00000e10".repeat(4));
     var signature =
@@ -62,7 +63,9 @@ class Nsec3ProofsTest {
                 + "0001"
                 + HexFormat.of().formatHex(origin.wire())
                 + "00".repeat(64));
-    var commit = store.commit(List.of(new ZoneChange.Edit(origin, List.of(edit, soa, signature))));
+    var commit =
+        store.commit(
+            List.of(new ZoneChange.Edit(ZoneId.of(origin), List.of(edit, soa, signature))));
     assertFalse(commit instanceof Commit.Refused, commit::toString);
     assertTrue(zone.current().isSigned());
   }
@@ -94,7 +97,7 @@ class Nsec3ProofsTest {
         var _ = running.send(Batch.Transport.UDP, queries); // fills the cache
         addRandomLink(running.store, random);
         var answers = running.send(Batch.Transport.UDP, queries);
-        running.store.fold(DomainName.parse(ORIGIN));
+        running.store.fold(ZoneId.ofOrigin(ORIGIN));
         try (var fresh =
             new ResponderFixture(
                 ResponderSettings.DEFAULT, running.store, new ServedZones(running.store))) {

@@ -10,6 +10,7 @@ import io.swarmdns.zone.limit.NameList;
 import io.swarmdns.zone.limit.NameList.Descendants;
 import io.swarmdns.zone.limit.RateLimiting;
 import io.swarmdns.zone.limit.RateLimits;
+import io.swarmdns.zone.limit.RatePolicy;
 import io.swarmdns.zone.limit.RateTable;
 import io.swarmdns.zone.memory.Epochs;
 import io.swarmdns.zone.memory.Memory;
@@ -44,6 +45,7 @@ final class RelayedFloodTest {
   private final RateLimiting limiting =
       new RateLimiting(
           new RateLimits(RATE, RATE, RATE, RATE, RATE, 2, 24, 56, List.of()),
+          new RatePolicy(0, 0, RatePolicy.Mode.ENFORCE),
           new RateTable(1 << 20));
   private final @AutoClose ResponderFixture node =
       new ResponderFixture(

@@ -8,9 +8,10 @@ import io.swarmdns.zone.answer.Batch.Transport;
 import io.swarmdns.zone.cookie.CookieSecrets;
 import io.swarmdns.zone.limit.RateLimiting;
 import io.swarmdns.zone.limit.RateLimits;
+import io.swarmdns.zone.limit.RatePolicy;
 import io.swarmdns.zone.limit.RateTable;
 import io.swarmdns.zone.memory.Epochs;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Freshness;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneStore;
@@ -49,11 +50,11 @@ final class RemoteZoneTest {
   private static final int RATE = 10;
 
   /// Remote zones: the parent, a child and a sibling of the local zone.
-  private static final Map<DomainName, Integer> PLACED =
+  private static final Map<ZoneId, Integer> PLACED =
       Map.of(
-          DomainName.parse("test"), 1,
-          DomainName.parse("below.example.test"), 2,
-          DomainName.parse("second.test"), 4);
+          ZoneId.ofOrigin("test"), 1,
+          ZoneId.ofOrigin("below.example.test"), 2,
+          ZoneId.ofOrigin("second.test"), 4);
 
   private final ZoneStore store = ResponderFixture.store(new Epochs(), "example.test.", ZONE);
   private final ServedZones served = new ServedZones(store);
@@ -61,7 +62,7 @@ final class RemoteZoneTest {
 
   @BeforeEach
   void place() {
-    served.placed(PLACED);
+    served.placeZones(PLACED);
   }
 
   private ResponderFixture fixture(@Nullable RateLimiting limiting) {
@@ -301,7 +302,9 @@ final class RemoteZoneTest {
 
   private ResponderFixture limited() {
     var limits = new RateLimits(RATE, RATE, RATE, RATE, RATE, 2, 24, 56, List.of());
-    return fixture(new RateLimiting(limits, new RateTable(1 << 20)));
+    return fixture(
+        new RateLimiting(
+            limits, new RatePolicy(0, 0, RatePolicy.Mode.ENFORCE), new RateTable(1 << 20)));
   }
 
   /// Relays a query to a holder that reports this account, and returns whether its response is

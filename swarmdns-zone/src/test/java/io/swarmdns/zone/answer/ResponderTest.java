@@ -49,7 +49,8 @@ final class ResponderTest {
 
   private static RateLimiting limits(int slip, List<Network> exempt) {
     var limits = new RateLimits(RATE, RATE, RATE, RATE, RATE, slip, 24, 56, exempt);
-    return new RateLimiting(limits, new RateTable(RateTable.BYTES_MIN));
+    return new RateLimiting(
+        limits, new RatePolicy(0, 0, RatePolicy.Mode.ENFORCE), new RateTable(RateTable.BYTES_MIN));
   }
 
   private static byte[] withCookie(CookieOption cookie) {
@@ -424,7 +425,7 @@ final class ResponderTest {
     return fixture(
         null,
         new RateLimiting(
-            limits, new RateTable(RateTable.BYTES_MIN).with(new RatePolicy(total, 0, mode))));
+            limits, new RatePolicy(total, 0, mode), new RateTable(RateTable.BYTES_MIN)));
   }
 
   private static boolean isComplete(ResponderFixture fixture, String name) {

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.swarmdns.zone.answer.Batch.Transport;
 import io.swarmdns.zone.cookie.CookieSecrets;
 import io.swarmdns.zone.memory.Epochs;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneStore;
 import java.util.List;
@@ -37,8 +37,9 @@ final class RestrictedZonesTest {
 
   @BeforeEach
   void restrict() {
-    served.placed(Map.of(DomainName.parse("elsewhere.test"), 1));
-    served.restrict(Set.of(DomainName.parse("example.test"), DomainName.parse("elsewhere.test")));
+    served.placeZones(Map.of(ZoneId.ofOrigin("elsewhere.test"), 1));
+    served.restrictZones(
+        Set.of(ZoneId.ofOrigin("example.test"), ZoneId.ofOrigin("elsewhere.test")));
   }
 
   private int rcode(String name) {
@@ -49,7 +50,7 @@ final class RestrictedZonesTest {
   void queriesAreRefusedWithoutAnAclCheck() {
     assertEquals(Rcode.REFUSED, rcode("ns.example.test."));
     assertEquals(Rcode.REFUSED, rcode("a.elsewhere.test."));
-    served.restrict(Set.of());
+    served.restrictZones(Set.of());
     assertEquals(Rcode.NOERROR, rcode("ns.example.test."));
   }
 

@@ -45,7 +45,8 @@ class SignedFloodTest {
     var limiting =
         new RateLimiting(
             new RateLimits(0, 0, 0, 1, 0, 2, 24, 56, List.of()),
-            new RateTable(RateTable.BYTES_MIN).with(new RatePolicy(0, 0, mode)));
+            new RatePolicy(0, 0, mode),
+            new RateTable(RateTable.BYTES_MIN));
     var cookies = CookieSecrets.of(List.of(new byte[16]));
     return new ResponderFixture(
         new ResponderSettings(1232, new byte[0], "", "", false, 100, cookies, limiting),

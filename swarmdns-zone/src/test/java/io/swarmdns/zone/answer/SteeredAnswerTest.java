@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.zone.answer.Batch.Transport;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.select.Explanation;
 import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.steer.ClientMatch;
@@ -64,7 +65,9 @@ final class SteeredAnswerTest {
 
   private Explanation explain(String name, int type) {
     var client = InetAddress.ofLiteral("203.0.113.9");
-    return SteeringExplainer.explain(zone.served, name(name), type, client, "").orElseThrow();
+    return SteeringExplainer.explain(
+            zone.served, ZoneId.of(SteeringFixture.ORIGIN), name(name), type, client, "")
+        .orElseThrow();
   }
 
   private static List<String> reasons(Explanation explanation) {
@@ -187,10 +190,11 @@ final class SteeredAnswerTest {
     zone.steer("www", split(networks("192.0.2.0/24"), pool("near", A), pool("far", B)));
     zone.steer("other", failover(pool("p", C)));
     zone.commit(
-        new ZoneChange.Update(ORIGIN, List.of(new EditOperation.DeleteName(name("other")))));
-    zone.store.fold(ORIGIN);
+        new ZoneChange.Update(
+            ZoneId.of(ORIGIN), List.of(new EditOperation.DeleteName(name("other")))));
+    zone.store.fold(ZoneId.of(ORIGIN));
     assertEquals(Set.of(A), answers("www", Type.A));
-    try (var held = zone.store.lease(ORIGIN).orElseThrow();
+    try (var held = zone.store.lease(ZoneId.of(ORIGIN)).orElseThrow();
         var restored = new SteeringFixture()) {
       var copy = AnswerFixture.build(ORIGIN.toString(), "@ SOA . . 9 1 1 1 1\nwww A " + B + "\n");
       copy.rememberNotes(held.get().notes());
@@ -198,9 +202,9 @@ final class SteeredAnswerTest {
       assertEquals(A, answer(restored.send("www", Type.A, "")));
     }
     var delete = new EditOperation.DeleteRRset(name("www"), RrType.STEER);
-    zone.commit(new ZoneChange.Update(ORIGIN, List.of(delete)));
+    zone.commit(new ZoneChange.Update(ZoneId.of(ORIGIN), List.of(delete)));
     assertEquals(Set.of(""), answers("www", Type.A));
-    try (var held = zone.store.lease(ORIGIN).orElseThrow()) {
+    try (var held = zone.store.lease(ZoneId.of(ORIGIN)).orElseThrow()) {
       assertFalse(held.get().hasSteering());
     }
   }
@@ -213,7 +217,9 @@ final class SteeredAnswerTest {
     assertEquals(Type.CNAME, explanation.type());
     var client = InetAddress.ofLiteral("2001:db8::1");
     assertEquals(
-        Optional.empty(), SteeringExplainer.explain(zone.served, name("static"), 1, client, ""));
+        Optional.empty(),
+        SteeringExplainer.explain(
+            zone.served, ZoneId.of(SteeringFixture.ORIGIN), name("static"), 1, client, ""));
   }
 
   @ParameterizedTest

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import io.swarmdns.zone.memory.Epochs;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.select.Steering;
 import io.swarmdns.zone.sign.EditSigner;
 import io.swarmdns.zone.sign.KeyData;
@@ -127,14 +128,14 @@ final class SteeringFixture implements AutoCloseable {
     var owner = name(relative);
     byte[] policy = {1, 'p'};
     var source = new EditOperation.SetRRset(owner, RrType.STEER, TTL, List.of(policy));
-    commit(new ZoneChange.Update(ORIGIN, List.of(source)));
+    commit(new ZoneChange.Update(ZoneId.of(ORIGIN), List.of(source)));
     var downIds = Stream.of(down).map(SteeringFixture::id).toList();
     Derivation derivation;
-    try (var zone = store.lease(ORIGIN).orElseThrow()) {
+    try (var zone = store.lease(ZoneId.of(ORIGIN)).orElseThrow()) {
       var stored = SourceRecord.at(zone.get(), owner).orElseThrow();
       derivation = Derivation.steered(stored, TTL, List.of(plan), id -> !downIds.contains(id));
     }
-    commit(new ZoneChange.Update(ORIGIN, List.of(derivation.operation())));
+    commit(new ZoneChange.Update(ZoneId.of(ORIGIN), List.of(derivation.operation())));
   }
 
   private static long id(String host) {
@@ -171,7 +172,7 @@ final class SteeringFixture implements AutoCloseable {
             denial,
             SignatureTimes.at(Instant.now(), Duration.ofDays(7), 0));
     store.signBy(_ -> Optional.of(new EditSigner(plan, store.hasher())));
-    commit(new ZoneChange.Sign(ORIGIN, List.of(), /* isAnew= */ true));
+    commit(new ZoneChange.Sign(ZoneId.of(ORIGIN), List.of(), /* isAnew= */ true));
     return dnskey;
   }
 

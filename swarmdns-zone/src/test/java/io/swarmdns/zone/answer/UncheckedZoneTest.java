@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.swarmdns.zone.canonical.ZoneDiff;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Commit;
 import io.swarmdns.zone.store.EditOperation;
 import io.swarmdns.zone.store.NodeRRsets;
@@ -94,7 +95,7 @@ class UncheckedZoneTest {
   /// server.
   private static void edit(ZoneStore store, String text) {
     var next = AnswerFixture.build("t.", text);
-    try (var now = store.lease(next.origin()).orElseThrow()) {
+    try (var now = store.lease(ZoneId.of(next.origin())).orElseThrow()) {
       var changes = ZoneDiff.between(now.get(), next, 1_000).orElseThrow();
       var edited = new HashSet<DomainName>();
       changes.forEach(change -> edited.add(change.owner()));
@@ -113,10 +114,10 @@ class UncheckedZoneTest {
         operations.add(
             operation(owner, RrType.RRSIG, node == 0 ? null : rrsets.ofType(RrType.RRSIG)));
       }
-      var update = new ZoneChange.Update(next.origin(), operations, ZoneChange.Unsigning.NOT_OURS);
+      var update = new ZoneChange.Update(next.id(), operations, ZoneChange.Unsigning.NOT_OURS);
       assertInstanceOf(Commit.Done.class, store.commit(List.of(update)), () -> text);
     }
-    try (var now = store.lease(next.origin()).orElseThrow()) {
+    try (var now = store.lease(ZoneId.of(next.origin())).orElseThrow()) {
       assertEquals(next.digest(), now.get().digest(), () -> text);
     } finally {
       next.release();

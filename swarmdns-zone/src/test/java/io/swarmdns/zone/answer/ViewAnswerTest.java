@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.swarmdns.zone.answer.Batch.Transport;
 import io.swarmdns.zone.limit.RateLimiting;
 import io.swarmdns.zone.limit.RateLimits;
+import io.swarmdns.zone.limit.RatePolicy;
 import io.swarmdns.zone.limit.RateTable;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
@@ -239,7 +240,9 @@ final class ViewAnswerTest {
   @Test
   void eachViewHasItsOwnRateLimitAccounts() {
     var limits = new RateLimits(1, 1, 1, 1, 1, 0, 8, 56, List.of());
-    var limiting = new RateLimiting(limits, new RateTable(1 << 10));
+    var limiting =
+        new RateLimiting(
+            limits, new RatePolicy(0, 0, RatePolicy.Mode.ENFORCE), new RateTable(1 << 10));
     zones.responder.responder.settings(
         new ResponderSettings(1232, new byte[0], "", "", false, 100, null, limiting));
     zones.responder.client = bits(INSIDE);

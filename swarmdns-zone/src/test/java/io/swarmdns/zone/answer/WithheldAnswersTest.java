@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.steer.Target;
 import io.swarmdns.zone.store.Derivation;
@@ -32,7 +33,7 @@ final class WithheldAnswersTest {
   private void set(String owner, int type, String data) throws TextRefused {
     zone.commit(
         new ZoneChange.Update(
-            ORIGIN,
+            ZoneId.of(ORIGIN),
             List.of(
                 new EditOperation.SetRRset(
                     name(owner), type, 60, List.of(RecordTexts.parse(type, data, ORIGIN))))));
@@ -50,7 +51,7 @@ final class WithheldAnswersTest {
     for (var owner : List.of("@", "www", "pay.eu", "a.b", "*.static")) {
       set(owner, RrType.ALIAS, "lb.example.net.");
     }
-    zone.store.fold(ORIGIN);
+    zone.store.fold(ZoneId.of(ORIGIN));
     for (var owner : List.of("@", "www", "pay.eu", "a.b", "b", "x.y.static")) {
       assertEquals("SERVFAIL", query(owner, Type.A), owner);
     }
@@ -60,7 +61,7 @@ final class WithheldAnswersTest {
     assertEquals("NXDOMAIN", query("other", Type.A));
     zone.commit(
         new ZoneChange.Update(
-            ORIGIN,
+            ZoneId.of(ORIGIN),
             List.of(
                 new EditOperation.DeleteName(name("a.b")),
                 new EditOperation.Derive(

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.VersionStamp;
 import io.swarmdns.zone.store.ZoneBuilder;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -32,7 +33,7 @@ class SerialChangeTest {
 
   private void withZone(int serial, boolean signed, Use use) throws IOException {
     ZoneVersion zone;
-    try (var builder = new ZoneBuilder(ORIGIN, hasher)) {
+    try (var builder = new ZoneBuilder(ZoneId.of(ORIGIN), hasher)) {
       add(
           builder,
           "example.",

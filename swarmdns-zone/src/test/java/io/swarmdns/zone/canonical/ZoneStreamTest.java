@@ -9,6 +9,7 @@ import io.swarmdns.zone.memory.Region;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.ZoneBuilder;
@@ -66,7 +67,7 @@ class ZoneStreamTest {
   }
 
   private ZoneVersion zone(List<Item> items) {
-    try (var builder = new ZoneBuilder(ORIGIN, hasher)) {
+    try (var builder = new ZoneBuilder(ZoneId.of(ORIGIN), hasher)) {
       for (var item : items) {
         byte[] owner = DomainName.parse(item.owner()).wire();
         byte[] data = HexFormat.of().parseHex(item.hex());

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.swarmdns.zone.check.ZoneTextLoader;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.TextSource;
 import java.time.InstantSource;
@@ -85,7 +85,7 @@ class ZonemdTest {
   private ZoneVersion zone(String text) {
     var loaded =
         new ZoneTextLoader(hasher, InstantSource.system())
-            .load(TextSource.of("text", text), DomainName.parse("example."), _ -> {});
+            .load(TextSource.of("text", text), ZoneId.ofOrigin("example."), _ -> {});
     return loaded.version().orElseThrow(() -> new AssertionError(loaded.problems().list()));
   }
 
@@ -141,9 +141,11 @@ class ZonemdTest {
       var changes = ZoneDiff.between(before, after, 1_000).orElseThrow();
       for (var algorithm : ZonemdAlgorithm.values()) {
         assertArrayEquals(
-            ZonemdDigest.of(after, algorithm),
+            ZonemdDigest.after(after, List.of(), algorithm),
             ZonemdDigest.after(before, changes, algorithm),
-            () -> HexFormat.of().formatHex(ZonemdDigest.of(after, algorithm)) + changes);
+            () ->
+                HexFormat.of().formatHex(ZonemdDigest.after(after, List.of(), algorithm))
+                    + changes);
       }
       before.release();
       after.release();

@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Commit;
+import io.swarmdns.zone.store.DynamicMarks;
 import io.swarmdns.zone.store.EditOperation;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
@@ -64,7 +66,7 @@ class TransferChecksTest {
 
   private LoadedZone load(String text) {
     return new ZoneTextLoader(hasher, InstantSource.system())
-        .load(TextSource.of("zone", text + "\n"), ORIGIN, _ -> {});
+        .load(TextSource.of("zone", text + "\n"), ZoneId.of(ORIGIN), _ -> {});
   }
 
   private ZoneVersion version(String text) {
@@ -89,7 +91,7 @@ class TransferChecksTest {
   }
 
   private static ZoneChange authored(EditOperation... operations) {
-    return new ZoneChange.Authored(ORIGIN, List.of(operations));
+    return new ZoneChange.Authored(ZoneId.of(ORIGIN), List.of(operations));
   }
 
   @ParameterizedTest(name = "{index}")
@@ -99,9 +101,9 @@ class TransferChecksTest {
     assertDone(new ZoneChange.Create(version(APEX + old)));
     var add = add(line);
     assertRefused(authored(add), servers);
-    assertRefused(new ZoneChange.Dynamic(ORIGIN, List.of(add)), servers);
-    assertDone(new ZoneChange.Update(ORIGIN, List.of(add)));
-    try (var zone = store.lease(ORIGIN).orElseThrow()) {
+    assertRefused(new ZoneChange.Dynamic(ZoneId.of(ORIGIN), List.of(add)), servers);
+    assertDone(new ZoneChange.Update(ZoneId.of(ORIGIN), List.of(add)));
+    try (var zone = store.lease(ZoneId.of(ORIGIN)).orElseThrow()) {
       var change = new RRsetChange(add.owner(), add.type(), null, new RRsetData(60, add.records()));
       assertTrue(TransferChecks.summary(zone.get(), List.of(change), hasher).contains(servers));
     }
@@ -169,8 +171,9 @@ class TransferChecksTest {
     }
     assertDone(new ZoneChange.Create(version(text.toString())));
     operations.add(add("z A 192.0.2.2"));
-    assertRefused(new ZoneChange.Authored(ORIGIN, operations), "z.example.");
-    assertDone(new ZoneChange.Authored(ORIGIN, operations.subList(0, operations.size() - 1)));
+    assertRefused(new ZoneChange.Authored(ZoneId.of(ORIGIN), operations), "z.example.");
+    assertDone(
+        new ZoneChange.Authored(ZoneId.of(ORIGIN), operations.subList(0, operations.size() - 1)));
   }
 
   @Test
@@ -187,9 +190,11 @@ class TransferChecksTest {
   @Test
   void anImportMustNotConflictWithRRsetsFromAnUpdate() throws TextRefused {
     assertDone(new ZoneChange.Create(version(APEX)));
-    assertDone(new ZoneChange.Dynamic(ORIGIN, List.of(add("x A 192.0.2.1"))));
-    try (var zone = store.lease(ORIGIN).orElseThrow()) {
-      var merged = TextBesideUpdates.of(version(APEX + "x CNAME a"), zone.get(), hasher);
+    assertDone(new ZoneChange.Dynamic(ZoneId.of(ORIGIN), List.of(add("x A 192.0.2.1"))));
+    try (var zone = store.lease(ZoneId.of(ORIGIN)).orElseThrow()) {
+      var merged =
+          TextBesideUpdates.of(
+              version(APEX + "x CNAME a"), zone.get(), DynamicMarks.all(zone.get()), hasher);
       assertRefused(new ZoneChange.Replace(merged.version()), "cannot coexist");
     }
   }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Commit;
 import io.swarmdns.zone.store.RRsetEdit;
 import io.swarmdns.zone.store.Refusal;
@@ -467,10 +468,11 @@ class ZoneChecksTest {
             List.of(
                 "a.example.: a CNAME record cannot coexist with other records at the same name:"
                     + " A (remove either the CNAME or the other records; see RFC 1034 §3.6.2)")),
-        store.commit(List.of(new ZoneChange.Edit(origin, List.of(address)))));
+        store.commit(List.of(new ZoneChange.Edit(ZoneId.of(origin), List.of(address)))));
     var withoutCname = List.of(address, RRsetEdit.delete(name, RrType.CNAME));
     assertEquals(
-        new Commit.Done(), store.commit(List.of(new ZoneChange.Edit(origin, withoutCname))));
+        new Commit.Done(),
+        store.commit(List.of(new ZoneChange.Edit(ZoneId.of(origin), withoutCname))));
     var withoutNs = List.of(RRsetEdit.delete(origin, RrType.NS));
     assertEquals(
         refused(
@@ -478,10 +480,10 @@ class ZoneChecksTest {
             List.of(
                 "example.: the zone has no NS records at its apex (add an NS record"
                     + " for each name server of the zone (RFC 1035 §5.2); an import can also use the name servers of swarmctl zone defaults --ns NAME)")),
-        store.commit(List.of(new ZoneChange.Edit(origin, withoutNs))));
+        store.commit(List.of(new ZoneChange.Edit(ZoneId.of(origin), withoutNs))));
   }
 
   private static Commit refused(DomainName origin, List<String> errors) {
-    return new Commit.Refused(new Refusal(Refusal.Kind.INVALID, origin, errors));
+    return new Commit.Refused(new Refusal(Refusal.Kind.INVALID, ZoneId.of(origin), errors));
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.Problem;
 import io.swarmdns.zone.text.TextSource;
 import java.io.ByteArrayInputStream;
@@ -29,7 +30,7 @@ class ZoneTextLoaderTest {
 
   private static LoadedZone load(TextSource text) {
     var loader = new ZoneTextLoader(new NameHash(1), InstantSource.system());
-    var loaded = loader.load(text, ORIGIN, _ -> {});
+    var loaded = loader.load(text, ZoneId.of(ORIGIN), _ -> {});
     assertEquals(!loaded.problems().refuse(), loaded.version().isPresent());
     assertEquals(List.of(), loaded.files());
     loaded.version().ifPresent(version -> version.release());

@@ -83,7 +83,7 @@ final class RateTableTest {
   @Test
   void clientsOfOnePrefixAreOneNetwork() {
     var limits = new RateLimits(1, 1, 1, 1, 1, 2, 24, 56, List.of());
-    var limiting = new RateLimiting(limits, table);
+    var limiting = new RateLimiting(limits, new RatePolicy(0, 0, RatePolicy.Mode.ENFORCE), table);
     long v4 = 0x0000_ffff_c000_0200L;
     assertEquals(limiting.network(0, v4), limiting.network(0, v4 + 255));
     assertFalse(limiting.network(0, v4) == limiting.network(0, v4 + 256));

@@ -80,7 +80,7 @@ class DerivedDataTest {
 
   @AfterEach
   void removeZone() {
-    commit(new ZoneChange.Remove(ORIGIN));
+    commit(new ZoneChange.Remove(ZoneId.of(ORIGIN)));
   }
 
   @ParameterizedTest
@@ -105,7 +105,7 @@ class DerivedDataTest {
     assertTrue(
         loaded.problems().list().toString().contains(error), loaded.problems().list()::toString);
     edit(set(first));
-    assertRefused(new ZoneChange.Authored(ORIGIN, List.of(set(second))), error);
+    assertRefused(new ZoneChange.Authored(ZoneId.of(ORIGIN), List.of(set(second))), error);
   }
 
   @Test
@@ -165,7 +165,8 @@ class DerivedDataTest {
     steer(WWW, "192.0.2.2");
     for (var operation :
         List.of(new EditOperation.DeleteRRset(WWW, RrType.A), new EditOperation.DeleteName(WWW))) {
-      assertRefused(new ZoneChange.Dynamic(ORIGIN, List.of(operation)), "an UPDATE cannot");
+      assertRefused(
+          new ZoneChange.Dynamic(ZoneId.of(ORIGIN), List.of(operation)), "an UPDATE cannot");
     }
   }
 
@@ -174,13 +175,16 @@ class DerivedDataTest {
     edit(set("www TXT a"));
     var cname = Derivation.steered(source(WWW), 30, List.of(plan("a.example")), _ -> true);
     assertTrue(cname.conflict(zone(), lookup).isPresent());
-    assertRefused(new ZoneChange.Update(ORIGIN, List.of(cname.operation())), "has other records");
+    assertRefused(
+        new ZoneChange.Update(ZoneId.of(ORIGIN), List.of(cname.operation())), "has other records");
   }
 
   @Test
   void aSecondaryZoneLosesItsSourceRecords() {
     steer(WWW, "192.0.2.2");
-    commit(new ZoneChange.Update(ORIGIN, List.of(set("x TXT a")), ZoneChange.Unsigning.NOT_OURS));
+    commit(
+        new ZoneChange.Update(
+            ZoneId.of(ORIGIN), List.of(set("x TXT a")), ZoneChange.Unsigning.NOT_OURS));
     assertTrue(zone().notes().isEmpty());
     assertEquals(List.of("192.0.2.2"), served(WWW, RrType.A));
   }
@@ -194,7 +198,8 @@ class DerivedDataTest {
     assertEquals(List.of("SOA", "ALIAS"), changed);
     commit(
         new ZoneChange.Replace(
-            DerivedData.carryOver(text, Optional.of(zone()), Reach.PUBLIC_ONLY, hasher)));
+            DerivedData.carryOver(
+                text, Optional.of(zone()), Reach.PUBLIC_ONLY, /* isRestore= */ false, hasher)));
     assertTrue(derivation(WWW, "192.0.2.2").isApplied(zone(), lookup));
     assertEquals(Reach.ANY, source(WWW).reach());
     assertEquals(Reach.PUBLIC_ONLY, source(name("x")).reach());
@@ -317,7 +322,8 @@ class DerivedDataTest {
 
   private void sign(SigningPlan plan) {
     store.signBy(_ -> Optional.of(new EditSigner(plan, hasher)));
-    commit(new ZoneChange.Sign(ORIGIN, DueSignatures.in(zone(), plan, 100).names(), false));
+    commit(
+        new ZoneChange.Sign(ZoneId.of(ORIGIN), DueSignatures.in(zone(), plan, 100).names(), false));
   }
 
   private static SteeringPlan plan(String... hosts) {
@@ -351,7 +357,7 @@ class DerivedDataTest {
 
   /// Returns the current version, which stays valid until the test's next commit.
   private ZoneVersion zone() {
-    try (var lease = store.lease(ORIGIN).orElseThrow()) {
+    try (var lease = store.lease(ZoneId.of(ORIGIN)).orElseThrow()) {
       return lease.get();
     }
   }
@@ -359,7 +365,8 @@ class DerivedDataTest {
   private LoadedZone load(String records) {
     byte[] text = (APEX + records).getBytes(UTF_8);
     var source = new TextSource("text", text.length, () -> new ByteArrayInputStream(text));
-    return new ZoneTextLoader(hasher, InstantSource.fixed(NOW)).load(source, ORIGIN, _ -> {});
+    return new ZoneTextLoader(hasher, InstantSource.fixed(NOW))
+        .load(source, ZoneId.of(ORIGIN), _ -> {});
   }
 
   private static DomainName name(String relative) {
@@ -378,7 +385,7 @@ class DerivedDataTest {
   }
 
   private void edit(EditOperation... operations) {
-    commit(new ZoneChange.Authored(ORIGIN, List.of(operations)));
+    commit(new ZoneChange.Authored(ZoneId.of(ORIGIN), List.of(operations)));
   }
 
   private void commit(ZoneChange change) {

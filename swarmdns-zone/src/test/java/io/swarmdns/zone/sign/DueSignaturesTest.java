@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Commit;
 import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.ZoneBuilder;
@@ -35,7 +36,7 @@ class DueSignaturesTest {
   private final ZoneStore store = new ZoneStore(hasher, ZoneValidator.NONE);
 
   DueSignaturesTest() {
-    try (var builder = new ZoneBuilder(ORIGIN, hasher)) {
+    try (var builder = new ZoneBuilder(ZoneId.of(ORIGIN), hasher)) {
       builder.record(ORIGIN.wire(), ORIGIN.wireLength(), RrType.SOA, 60, new byte[22], 0, 22, 0);
       for (var name : List.of(FIRST, LAST)) {
         builder.record(name.wire(), name.wireLength(), RrType.A, 60, new byte[4], 0, 4, 0);
@@ -56,17 +57,18 @@ class DueSignaturesTest {
   private void sign(SignatureTimes times, List<DomainName> names) {
     store.signBy(_ -> Optional.of(new EditSigner(plan(times), hasher)));
     assertInstanceOf(
-        Commit.Done.class, store.commit(List.of(new ZoneChange.Sign(ORIGIN, names, false))));
+        Commit.Done.class,
+        store.commit(List.of(new ZoneChange.Sign(ZoneId.of(ORIGIN), names, false))));
   }
 
   private DueSignatures due(int namesMax) {
-    try (var zone = store.lease(ORIGIN).orElseThrow()) {
+    try (var zone = store.lease(ZoneId.of(ORIGIN)).orElseThrow()) {
       return DueSignatures.in(zone.get(), plan(inDays(0)), namesMax);
     }
   }
 
   private long secondsLeft() {
-    try (var zone = store.lease(ORIGIN).orElseThrow()) {
+    try (var zone = store.lease(ZoneId.of(ORIGIN)).orElseThrow()) {
       return ValidityPeriod.of(zone.get(), NOW).orElseThrow().secondsLeft(NOW);
     }
   }

@@ -8,6 +8,7 @@ import io.swarmdns.zone.canonical.ZonemdCheck;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.DigestSigner.Digest;
 import io.swarmdns.zone.sign.SigningPlan.Denial;
 import io.swarmdns.zone.store.Commit;
@@ -145,7 +146,7 @@ class EditSignerTest {
   /// Returns the zone's records, one line per RRset.
   private static List<String> lines(ZoneStore store) {
     var lines = new ArrayList<String>();
-    try (var zone = store.lease(ORIGIN).orElseThrow()) {
+    try (var zone = store.lease(ZoneId.of(ORIGIN)).orElseThrow()) {
       var rrsets = new NodeRRsets(ORIGIN);
       var nodes = zone.get().nodes();
       for (long node = nodes.next(); node != 0; node = nodes.next()) {
@@ -163,8 +164,8 @@ class EditSignerTest {
   /// Returns a store with the same zone data, signed from scratch.
   private ZoneStore signedFromScratch(ZoneStore edited, ZoneSigner signer) {
     var store = store(signer);
-    try (var zone = edited.lease(ORIGIN).orElseThrow();
-        var builder = new ZoneBuilder(ORIGIN, hasher)) {
+    try (var zone = edited.lease(ZoneId.of(ORIGIN)).orElseThrow();
+        var builder = new ZoneBuilder(ZoneId.of(ORIGIN), hasher)) {
       var rrsets = new NodeRRsets(ORIGIN);
       var nodes = zone.get().nodes();
       for (long node = nodes.next(); node != 0; node = nodes.next()) {
@@ -181,7 +182,7 @@ class EditSignerTest {
       }
       commit(store, new ZoneChange.Replace(builder.build()));
     }
-    commit(store, new ZoneChange.Sign(ORIGIN, List.of(), true));
+    commit(store, new ZoneChange.Sign(ZoneId.of(ORIGIN), List.of(), true));
     return store;
   }
 
@@ -191,12 +192,12 @@ class EditSignerTest {
     var signer = signer(denial);
     var random = new Random(denial.name().length());
     var store = store(signer);
-    try (var builder = new ZoneBuilder(ORIGIN, hasher)) {
+    try (var builder = new ZoneBuilder(ZoneId.of(ORIGIN), hasher)) {
       add(builder, ORIGIN, RrType.SOA, soa(1));
       add(builder, ORIGIN, RrType.NS, DomainName.parse("ns.other.").wire());
       commit(store, new ZoneChange.Replace(builder.build()));
     }
-    commit(store, new ZoneChange.Sign(ORIGIN, List.of(), true));
+    commit(store, new ZoneChange.Sign(ZoneId.of(ORIGIN), List.of(), true));
     for (int round = 0; round < ROUNDS; round++) {
       var edits = new ArrayList<RRsetEdit>();
       for (int i = random.nextInt(random.nextInt(10) == 0 ? 40 : 3); i >= 0; i--) {
@@ -204,9 +205,9 @@ class EditSignerTest {
         edits.removeIf(e -> e.owner().equals(edit.owner()) && e.type() == edit.type());
         edits.add(edit);
       }
-      commit(store, new ZoneChange.Edit(ORIGIN, edits));
+      commit(store, new ZoneChange.Edit(ZoneId.of(ORIGIN), edits));
       if (random.nextInt(40) == 0) {
-        store.fold(ORIGIN);
+        store.fold(ZoneId.of(ORIGIN));
       }
       assertEquals(
           String.join("\n", lines(signedFromScratch(store, signer))),
@@ -220,18 +221,18 @@ class EditSignerTest {
   private ZoneStore digested(Digest digest) {
     var plan = plan(Denial.NSEC);
     var store = store(_ -> Optional.of(new DigestSigner(new EditSigner(plan, hasher), digest)));
-    try (var builder = new ZoneBuilder(ORIGIN, hasher)) {
+    try (var builder = new ZoneBuilder(ZoneId.of(ORIGIN), hasher)) {
       add(builder, ORIGIN, RrType.SOA, soa(1));
       add(builder, ORIGIN, RrType.NS, DomainName.parse("ns.other.").wire());
       commit(store, new ZoneChange.Replace(builder.build()));
     }
-    commit(store, new ZoneChange.Sign(ORIGIN, List.of(), true));
+    commit(store, new ZoneChange.Sign(ZoneId.of(ORIGIN), List.of(), true));
     assertEquals(Optional.empty(), digestProblem(store));
     return store;
   }
 
   private static Optional<String> digestProblem(ZoneStore store) {
-    try (var zone = store.lease(ORIGIN).orElseThrow()) {
+    try (var zone = store.lease(ZoneId.of(ORIGIN)).orElseThrow()) {
       return ZonemdCheck.problem(zone.get(), List.of());
     }
   }
@@ -242,11 +243,11 @@ class EditSignerTest {
     var random = new Random(8976);
     for (int round = 0; round < ROUNDS; round++) {
       var edit = edit(random);
-      commit(store, new ZoneChange.Edit(ORIGIN, List.of(edit)));
+      commit(store, new ZoneChange.Edit(ZoneId.of(ORIGIN), List.of(edit)));
       assertEquals(Optional.empty(), digestProblem(store), "round " + round + " " + edit);
     }
     var before = lines(store);
-    commit(store, new ZoneChange.Sign(ORIGIN, List.of(), false));
+    commit(store, new ZoneChange.Sign(ZoneId.of(ORIGIN), List.of(), false));
     assertEquals(before, lines(store), "the zone changed although no signature was due");
   }
 
@@ -257,11 +258,11 @@ class EditSignerTest {
     commit(
         store,
         new ZoneChange.Edit(
-            ORIGIN, List.of(new RRsetEdit(owner, RrType.A, 300, List.of(new byte[4])))));
+            ZoneId.of(ORIGIN), List.of(new RRsetEdit(owner, RrType.A, 300, List.of(new byte[4])))));
     assertEquals(Optional.of("the zone has no ZONEMD record"), digestProblem(store));
-    commit(store, new ZoneChange.Sign(ORIGIN, List.of(owner), false));
+    commit(store, new ZoneChange.Sign(ZoneId.of(ORIGIN), List.of(owner), false));
     assertEquals(Optional.of("the zone has no ZONEMD record"), digestProblem(store));
-    commit(store, new ZoneChange.Sign(ORIGIN, List.of(), false));
+    commit(store, new ZoneChange.Sign(ZoneId.of(ORIGIN), List.of(), false));
     assertEquals(Optional.empty(), digestProblem(store));
   }
 
@@ -269,7 +270,7 @@ class EditSignerTest {
   /// [WholeSigner].
   private ZoneStore signedAsImage(ZoneStore edited, Denial denial) {
     var store = new ZoneStore(hasher, ZoneValidator.NONE);
-    try (var zone = edited.lease(ORIGIN).orElseThrow()) {
+    try (var zone = edited.lease(ZoneId.of(ORIGIN)).orElseThrow()) {
       var version = zone.get();
       var image = WholeSigner.sign(version, version.serial(), plan(denial), hasher, Runnable::run);
       commit(store, new ZoneChange.Replace(image));
@@ -282,7 +283,7 @@ class EditSignerTest {
   }
 
   private static List<DomainName> due(ZoneStore store, SigningPlan plan) {
-    try (var zone = store.lease(ORIGIN).orElseThrow()) {
+    try (var zone = store.lease(ZoneId.of(ORIGIN)).orElseThrow()) {
       return DueSignatures.in(zone.get(), plan, 100).names();
     }
   }
@@ -291,13 +292,13 @@ class EditSignerTest {
   @Test
   void proofsAreRenewedWhereTheApexHasADname() {
     var store = store(signer(Denial.NSEC3));
-    try (var builder = new ZoneBuilder(ORIGIN, hasher)) {
+    try (var builder = new ZoneBuilder(ZoneId.of(ORIGIN), hasher)) {
       add(builder, ORIGIN, RrType.SOA, soa(1));
       add(builder, ORIGIN, RrType.NS, DomainName.parse("ns.other.").wire());
       add(builder, ORIGIN, RrType.DNAME, DomainName.parse("other.").wire());
       commit(store, new ZoneChange.Replace(builder.build()));
     }
-    commit(store, new ZoneChange.Sign(ORIGIN, List.of(), true));
+    commit(store, new ZoneChange.Sign(ZoneId.of(ORIGIN), List.of(), true));
     assertEquals(List.of(), due(store, Denial.NSEC3));
     assertEquals(2, due(store, plan(Denial.NSEC3, BEGUN.plus(Duration.ofDays(30)))).size());
   }
@@ -308,7 +309,7 @@ class EditSignerTest {
   void theChainTtlFollowsTheCurrentSoa(Denial denial) {
     var signer = signer(denial);
     var store = store(signer);
-    try (var builder = new ZoneBuilder(ORIGIN, hasher)) {
+    try (var builder = new ZoneBuilder(ZoneId.of(ORIGIN), hasher)) {
       add(builder, ORIGIN, RrType.SOA, soa(1));
       add(builder, ORIGIN, RrType.NS, DomainName.parse("ns.other.").wire());
       for (var label : LABELS) {
@@ -316,12 +317,12 @@ class EditSignerTest {
       }
       commit(store, new ZoneChange.Replace(builder.build()));
     }
-    commit(store, new ZoneChange.Sign(ORIGIN, List.of(), true));
+    commit(store, new ZoneChange.Sign(ZoneId.of(ORIGIN), List.of(), true));
     assertEquals(List.of(), due(store, denial));
     var soa = new RRsetEdit(ORIGIN, RrType.SOA, 30, List.of(soa(9)));
-    commit(store, new ZoneChange.Edit(ORIGIN, List.of(soa)));
+    commit(store, new ZoneChange.Edit(ZoneId.of(ORIGIN), List.of(soa)));
     assertTrue(due(store, denial).size() >= LABELS.length - 1);
-    commit(store, new ZoneChange.Sign(ORIGIN, due(store, denial), false));
+    commit(store, new ZoneChange.Sign(ZoneId.of(ORIGIN), due(store, denial), false));
     assertEquals(List.of(), due(store, denial));
     assertEquals(lines(store), lines(signedAsImage(store, denial)));
   }
@@ -332,15 +333,15 @@ class EditSignerTest {
   void keyRecordsBelowTheApexAreOrdinaryData() {
     var store = store(signer(Denial.NSEC));
     var name = DomainName.parse("a." + ORIGIN);
-    try (var builder = new ZoneBuilder(ORIGIN, hasher)) {
+    try (var builder = new ZoneBuilder(ZoneId.of(ORIGIN), hasher)) {
       add(builder, ORIGIN, RrType.SOA, soa(1));
       add(builder, ORIGIN, RrType.NS, DomainName.parse("ns.other.").wire());
       add(builder, name, RrType.CDS, new byte[] {0, 1, 13, 2, 1});
       commit(store, new ZoneChange.Replace(builder.build()));
     }
-    commit(store, new ZoneChange.Sign(ORIGIN, List.of(), true));
+    commit(store, new ZoneChange.Sign(ZoneId.of(ORIGIN), List.of(), true));
     var zoneKey = key(KeyData.ZONE_KEY);
-    try (var zone = store.lease(ORIGIN).orElseThrow()) {
+    try (var zone = store.lease(ZoneId.of(ORIGIN)).orElseThrow()) {
       var rrsets = new NodeRRsets(ORIGIN);
       rrsets.read(new OwnerLookup(hasher).find(zone.get(), name));
       var signatures = Objects.requireNonNull(rrsets.ofType(RrType.RRSIG)).records();
@@ -354,15 +355,17 @@ class EditSignerTest {
   @EnumSource(Denial.class)
   void freshSignaturesAreKept(Denial denial) {
     var store = store(signer(denial));
-    try (var builder = new ZoneBuilder(ORIGIN, hasher)) {
+    try (var builder = new ZoneBuilder(ZoneId.of(ORIGIN), hasher)) {
       add(builder, ORIGIN, RrType.SOA, soa(1));
       add(builder, ORIGIN, RrType.NS, DomainName.parse("ns.other.").wire());
       add(builder, DomainName.parse("a." + ORIGIN), RrType.A, new byte[4]);
       commit(store, new ZoneChange.Replace(builder.build()));
     }
-    commit(store, new ZoneChange.Sign(ORIGIN, List.of(), true));
+    commit(store, new ZoneChange.Sign(ZoneId.of(ORIGIN), List.of(), true));
     var before = lines(store);
-    commit(store, new ZoneChange.Sign(ORIGIN, List.of(DomainName.parse("a." + ORIGIN)), false));
+    commit(
+        store,
+        new ZoneChange.Sign(ZoneId.of(ORIGIN), List.of(DomainName.parse("a." + ORIGIN)), false));
     assertEquals(before, lines(store));
   }
 
@@ -373,19 +376,19 @@ class EditSignerTest {
   void theSignatureOfTheSoaAloneIsRenewed(Denial denial) {
     var now = new AtomicReference<>(plan(denial, BEGUN, 60));
     var store = store(_ -> Optional.of(new EditSigner(now.get(), hasher)));
-    try (var builder = new ZoneBuilder(ORIGIN, hasher)) {
+    try (var builder = new ZoneBuilder(ZoneId.of(ORIGIN), hasher)) {
       add(builder, ORIGIN, RrType.SOA, soa(1));
       add(builder, ORIGIN, RrType.NS, DomainName.parse("ns.other.").wire());
       commit(store, new ZoneChange.Replace(builder.build()));
     }
-    commit(store, new ZoneChange.Sign(ORIGIN, List.of(), true));
+    commit(store, new ZoneChange.Sign(ZoneId.of(ORIGIN), List.of(), true));
     now.set(plan(denial, BEGUN, 7));
     var raised = new RRsetEdit(ORIGIN, RrType.SOA, 300, List.of(soa(100)));
-    commit(store, new ZoneChange.Edit(ORIGIN, List.of(raised)));
+    commit(store, new ZoneChange.Edit(ZoneId.of(ORIGIN), List.of(raised)));
     now.set(plan(denial, BEGUN.plus(Duration.ofDays(10)), 7));
     var due = due(store, now.get());
     assertEquals(List.of(ORIGIN), due);
-    commit(store, new ZoneChange.Sign(ORIGIN, due, false));
+    commit(store, new ZoneChange.Sign(ZoneId.of(ORIGIN), due, false));
     assertEquals(List.of(), due(store, now.get()));
   }
 
@@ -422,24 +425,24 @@ class EditSignerTest {
   /// NSEC3 record (RFC 5155 §7.1).
   private ZoneStore optOutZone() {
     var store = store(signer(Denial.NSEC3_OPT_OUT));
-    try (var builder = new ZoneBuilder(ORIGIN, hasher)) {
+    try (var builder = new ZoneBuilder(ZoneId.of(ORIGIN), hasher)) {
       add(builder, ORIGIN, RrType.SOA, soa(1));
       add(builder, ORIGIN, RrType.NS, DomainName.parse("ns.other.").wire());
       commit(store, new ZoneChange.Replace(builder.build()));
     }
-    commit(store, new ZoneChange.Sign(ORIGIN, List.of(), true));
+    commit(store, new ZoneChange.Sign(ZoneId.of(ORIGIN), List.of(), true));
     store.signBy(
         _ -> Optional.of(new ApexSigner(new EditSigner(plan(Denial.NSEC3_OPT_OUT), hasher))));
     var delegation =
         new RRsetEdit(DELEGATION, RrType.NS, 300, List.of(DomainName.parse("ns.other.").wire()));
-    commit(store, new ZoneChange.Edit(ORIGIN, List.of(delegation)));
+    commit(store, new ZoneChange.Edit(ZoneId.of(ORIGIN), List.of(delegation)));
     store.signBy(signer(Denial.NSEC3_OPT_OUT));
     return store;
   }
 
   private void isSignedAsAWholeAfter(RRsetEdit edit) {
     var store = optOutZone();
-    commit(store, new ZoneChange.Edit(ORIGIN, List.of(edit)));
+    commit(store, new ZoneChange.Edit(ZoneId.of(ORIGIN), List.of(edit)));
     assertEquals(lines(signedAsImage(store, Denial.NSEC3_OPT_OUT)), lines(store));
   }
 

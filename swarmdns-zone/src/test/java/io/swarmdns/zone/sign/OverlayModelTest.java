@@ -12,7 +12,6 @@ import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningPlan.Denial;
 import io.swarmdns.zone.store.Commit;
 import io.swarmdns.zone.store.EditOperation;
-import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.NodeNames;
 import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.NoteKind;
@@ -101,8 +100,8 @@ class OverlayModelTest {
   private void create(Optional<SigningPlan> plan) {
     for (var each : List.of(store, alone)) {
       each.signBy(_ -> plan.map(it -> new EditSigner(it, hasher)));
-      assertTrue(commit(each, BASE, new ZoneChange.Create(apexOnly(BASE))));
-      assertTrue(commit(each, BASE, new ZoneChange.Sign(ORIGIN, List.of(), true)));
+      assertTrue(commit(each, new ZoneChange.Create(apexOnly(BASE))));
+      assertTrue(commit(each, new ZoneChange.Sign(BASE, List.of(), true)));
     }
     for (var overlay : OVERLAYS) {
       var empty = apexOnly(overlay);
@@ -138,9 +137,9 @@ class OverlayModelTest {
 
   private void editBase(Key key, Random random, String context) {
     var data = random.nextInt(5) < 3 ? Optional.of(rdata(key, random)) : Optional.<String>empty();
-    var change = change(key, data);
-    boolean isAccepted = commit(alone, BASE, change);
-    assertEquals(isAccepted, commit(store, BASE, change), context);
+    var change = change(BASE, key, data);
+    boolean isAccepted = commit(alone, change);
+    assertEquals(isAccepted, commit(store, change), context);
     if (isAccepted) {
       data.ifPresentOrElse(it -> base.put(key, it), () -> base.remove(key));
     }
@@ -151,7 +150,7 @@ class OverlayModelTest {
     switch (random.nextInt(3)) {
       case 0 -> {
         var data = Optional.of(rdata(key, random));
-        if (commit(store, overlay, change(key, data))) {
+        if (commit(store, change(overlay, key, data))) {
           own.put(key, data);
         } else {
           assertTrue(own.size() > 0, "only an override can conflict with " + key);
@@ -159,7 +158,7 @@ class OverlayModelTest {
       }
       case 1 -> {
         boolean isServed = expected(overlay).containsKey(key);
-        assertTrue(commit(store, overlay, change(key, Optional.empty())));
+        assertTrue(commit(store, change(overlay, key, Optional.empty())));
         if (isServed && base.containsKey(key)) {
           own.put(key, Optional.empty());
         } else if (isServed) {
@@ -168,7 +167,7 @@ class OverlayModelTest {
       }
       default -> {
         var reset = new Key(key.owner, NoteKind.OVERRIDE.on(key.type));
-        assertTrue(commit(store, overlay, change(reset, Optional.empty())));
+        assertTrue(commit(store, change(overlay, reset, Optional.empty())));
         own.remove(key);
       }
     }
@@ -223,18 +222,17 @@ class OverlayModelTest {
             });
   }
 
-  private static ZoneChange change(Key key, Optional<String> data) {
+  private static ZoneChange change(ZoneId zone, Key key, Optional<String> data) {
     EditOperation operation =
         data.isEmpty()
             ? new EditOperation.DeleteRRset(key.owner, key.type)
             : new EditOperation.SetRRset(
                 key.owner, key.type, 300, List.of(HexFormat.of().parseHex(data.get())));
-    return new ZoneChange.Authored(ORIGIN, List.of(operation));
+    return new ZoneChange.Authored(zone, List.of(operation));
   }
 
-  private static boolean commit(ZoneStore store, ZoneId zone, ZoneChange change) {
-    if (store.proposeInViews(List.of(new InView<>(zone, change)), List.of())
-        instanceof Proposal proposal) {
+  private static boolean commit(ZoneStore store, ZoneChange change) {
+    if (store.propose(List.of(change), List.of()) instanceof Proposal proposal) {
       store.publish(proposal);
       return true;
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.SortKey;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
@@ -74,7 +75,7 @@ class ChainEditsTest {
 
   /// Builds a zone in which every name has an NSEC record.
   private static ZoneVersion chain() {
-    try (var builder = new ZoneBuilder(TestZones.ORIGIN, new NameHash(5))) {
+    try (var builder = new ZoneBuilder(ZoneId.of(TestZones.ORIGIN), new NameHash(5))) {
       for (int i = 0; i < NAMES; i++) {
         TestZones.add(builder, TestZones.name(label(i)), RrType.NSEC, new byte[4]);
       }

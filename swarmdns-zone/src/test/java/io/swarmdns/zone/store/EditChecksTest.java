@@ -9,6 +9,7 @@ import io.swarmdns.zone.memory.Region;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.RecordTable;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -54,7 +55,7 @@ class EditChecksTest {
     var edit = new RRsetEdit(ORIGIN, RrType.SOA, 600, List.of(TestZones.soa((int) serial)));
     if (taken) {
       assertEquals(new Commit.Done(), commit(edit));
-      try (var lease = store.lease(ORIGIN).orElseThrow()) {
+      try (var lease = store.lease(ZoneId.of(ORIGIN)).orElseThrow()) {
         assertEquals((int) serial, lease.get().serial());
       }
     } else {
@@ -131,7 +132,7 @@ class EditChecksTest {
   }
 
   private Commit commit(RRsetEdit... edits) {
-    return store.commit(List.of(new ZoneChange.Edit(ORIGIN, List.of(edits))));
+    return store.commit(List.of(new ZoneChange.Edit(ZoneId.of(ORIGIN), List.of(edits))));
   }
 
   private String refused(RRsetEdit... edits) {

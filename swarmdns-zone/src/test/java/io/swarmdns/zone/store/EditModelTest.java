@@ -8,6 +8,7 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.SortKey;
+import io.swarmdns.zone.name.ZoneId;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -82,12 +83,12 @@ class EditModelTest {
       effective.forEach(edit -> dropSignatures(edit, edits, model));
       serial += effective.isEmpty() ? 0 : 1;
       model.put(new Key(ORIGIN, RrType.SOA), List.of(soa(serial)));
-      var commit = store.commit(List.of(new ZoneChange.Edit(ORIGIN, edits)));
+      var commit = store.commit(List.of(new ZoneChange.Edit(ZoneId.of(ORIGIN), edits)));
       assertInstanceOf(Commit.Done.class, commit);
       if (folding != null) {
         endFolding(folding);
       } else if (random.nextInt(50) == 0) {
-        store.fold(ORIGIN);
+        store.fold(ZoneId.of(ORIGIN));
       }
       compare("seed " + seed + " round " + round, random, build(model));
     }
@@ -114,7 +115,7 @@ class EditModelTest {
   private record BegunFolding(Lease<ZoneVersion> before, ZoneVersion folded) {}
 
   private BegunFolding beginFolding() {
-    var before = store.lease(ORIGIN).orElseThrow();
+    var before = store.lease(ZoneId.of(ORIGIN)).orElseThrow();
     return new BegunFolding(before, ImageCompaction.imageOf(before.get(), hasher));
   }
 
@@ -187,7 +188,7 @@ class EditModelTest {
   }
 
   private ZoneVersion build(Map<Key, List<byte[]>> model) {
-    try (var builder = new ZoneBuilder(ORIGIN, hasher)) {
+    try (var builder = new ZoneBuilder(ZoneId.of(ORIGIN), hasher)) {
       model.forEach((key, records) -> {
         byte[] owner = key.owner().wire();
         for (byte[] rdata : records) {
@@ -199,7 +200,7 @@ class EditModelTest {
   }
 
   private void compare(String where, Random random, ZoneVersion built) {
-    try (var lease = store.lease(ORIGIN).orElseThrow()) {
+    try (var lease = store.lease(ZoneId.of(ORIGIN)).orElseThrow()) {
       var edited = lease.get();
       assertEquals(TestZones.dump(built), TestZones.dump(edited), where);
       assertEquals(built.recordCount(), edited.recordCount(), where);

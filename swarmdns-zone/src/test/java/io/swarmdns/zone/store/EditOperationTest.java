@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.EditOperation.AddRecords;
 import io.swarmdns.zone.store.EditOperation.DeleteName;
 import io.swarmdns.zone.store.EditOperation.DeleteRRset;
@@ -144,29 +145,33 @@ class EditOperationTest {
   void preconditionsHoldOrRefuse() {
     var empty = TestZones.name("y");
     var text = TestZones.name("b");
-    holds(true, new Precondition.ZoneExists(ORIGIN));
-    holds(false, new Precondition.ZoneAbsent(ORIGIN));
-    holds(true, new Precondition.ZoneAbsent(DomainName.parse("other.")));
-    holds(true, new Precondition.SerialIs(ORIGIN, 1));
-    holds(false, new Precondition.SerialIs(ORIGIN, 2));
-    holds(true, new Precondition.RRsetExists(ORIGIN, A, RrType.A));
-    holds(false, new Precondition.RRsetExists(ORIGIN, A, RrType.TXT));
-    holds(true, new Precondition.RRsetAbsent(ORIGIN, A, RrType.TXT));
-    holds(false, new Precondition.RRsetAbsent(ORIGIN, A, RrType.A));
-    holds(true, new Precondition.NameExists(ORIGIN, A));
-    holds(false, new Precondition.NameExists(ORIGIN, empty));
-    holds(true, new Precondition.NameAbsent(ORIGIN, empty));
-    holds(false, new Precondition.NameAbsent(ORIGIN, A));
-    holds(true, new Precondition.NameAbsent(ORIGIN, text));
-    holds(false, new Precondition.NameExists(ORIGIN, DomainName.parse("else.")));
-    holds(true, new RRsetEquals(ORIGIN, A, RrType.A, 300, List.of(address(1))));
-    holds(true, new RRsetEquals(ORIGIN, A, RrType.A, RRsetEquals.ANY_TTL, List.of(address(1))));
-    holds(false, new RRsetEquals(ORIGIN, A, RrType.A, 60, List.of(address(1))));
-    holds(false, new RRsetEquals(ORIGIN, A, RrType.A, 300, List.of(address(1), address(2))));
-    holds(false, new RRsetEquals(ORIGIN, text, RrType.A, 300, List.of(address(1))));
+    holds(true, new Precondition.ZoneExists(ZoneId.of(ORIGIN)));
+    holds(false, new Precondition.ZoneAbsent(ZoneId.of(ORIGIN)));
+    holds(true, new Precondition.ZoneAbsent(ZoneId.ofOrigin("other.")));
+    holds(true, new Precondition.SerialIs(ZoneId.of(ORIGIN), 1));
+    holds(false, new Precondition.SerialIs(ZoneId.of(ORIGIN), 2));
+    holds(true, new Precondition.RRsetExists(ZoneId.of(ORIGIN), A, RrType.A));
+    holds(false, new Precondition.RRsetExists(ZoneId.of(ORIGIN), A, RrType.TXT));
+    holds(true, new Precondition.RRsetAbsent(ZoneId.of(ORIGIN), A, RrType.TXT));
+    holds(false, new Precondition.RRsetAbsent(ZoneId.of(ORIGIN), A, RrType.A));
+    holds(true, new Precondition.NameExists(ZoneId.of(ORIGIN), A));
+    holds(false, new Precondition.NameExists(ZoneId.of(ORIGIN), empty));
+    holds(true, new Precondition.NameAbsent(ZoneId.of(ORIGIN), empty));
+    holds(false, new Precondition.NameAbsent(ZoneId.of(ORIGIN), A));
+    holds(true, new Precondition.NameAbsent(ZoneId.of(ORIGIN), text));
+    holds(false, new Precondition.NameExists(ZoneId.of(ORIGIN), DomainName.parse("else.")));
+    holds(true, new RRsetEquals(ZoneId.of(ORIGIN), A, RrType.A, 300, List.of(address(1))));
+    holds(
+        true,
+        new RRsetEquals(ZoneId.of(ORIGIN), A, RrType.A, RRsetEquals.ANY_TTL, List.of(address(1))));
+    holds(false, new RRsetEquals(ZoneId.of(ORIGIN), A, RrType.A, 60, List.of(address(1))));
+    holds(
+        false,
+        new RRsetEquals(ZoneId.of(ORIGIN), A, RrType.A, 300, List.of(address(1), address(2))));
+    holds(false, new RRsetEquals(ZoneId.of(ORIGIN), text, RrType.A, 300, List.of(address(1))));
     byte[] upper = {2, 'N', 's', 5, 'O', 't', 'h', 'e', 'r', 0};
-    holds(true, new RRsetEquals(ORIGIN, ORIGIN, RrType.NS, 300, List.of(upper)));
-    var elsewhere = new Precondition.ZoneExists(DomainName.parse("other."));
+    holds(true, new RRsetEquals(ZoneId.of(ORIGIN), ORIGIN, RrType.NS, 300, List.of(upper)));
+    var elsewhere = new Precondition.ZoneExists(ZoneId.ofOrigin("other."));
     assertEquals(
         Kind.NO_SUCH_ZONE,
         assertInstanceOf(Refusal.class, store.propose(List.of(), List.of(elsewhere))).kind());
@@ -203,11 +208,11 @@ class EditOperationTest {
   }
 
   private Commit commit(EditOperation... operations) {
-    return store.commit(List.of(new ZoneChange.Update(ORIGIN, List.of(operations))));
+    return store.commit(List.of(new ZoneChange.Update(ZoneId.of(ORIGIN), List.of(operations))));
   }
 
   private int serial() {
-    try (var lease = store.lease(ORIGIN).orElseThrow()) {
+    try (var lease = store.lease(ZoneId.of(ORIGIN)).orElseThrow()) {
       return lease.get().serial();
     }
   }
@@ -217,7 +222,7 @@ class EditOperationTest {
   }
 
   private List<byte[]> data(DomainName owner, int type) {
-    try (var lease = store.lease(ORIGIN).orElseThrow()) {
+    try (var lease = store.lease(ZoneId.of(ORIGIN)).orElseThrow()) {
       var draft = new ZoneDraft(lease.get(), new OwnerLookup(hasher), new NodeRRsets(ORIGIN));
       var data = draft.get(owner, type);
       return data == null ? List.of() : data.records();
@@ -225,7 +230,7 @@ class EditOperationTest {
   }
 
   private int ttl(DomainName owner, int type) {
-    try (var lease = store.lease(ORIGIN).orElseThrow()) {
+    try (var lease = store.lease(ZoneId.of(ORIGIN)).orElseThrow()) {
       var draft = new ZoneDraft(lease.get(), new OwnerLookup(hasher), new NodeRRsets(ORIGIN));
       return Objects.requireNonNull(draft.get(owner, type)).ttlSeconds();
     }
@@ -234,7 +239,7 @@ class EditOperationTest {
   /// Returns the type, TTL and data of each RRset at the name.
   private String at(DomainName owner) {
     var text = new StringBuilder();
-    try (var lease = store.lease(ORIGIN).orElseThrow()) {
+    try (var lease = store.lease(ZoneId.of(ORIGIN)).orElseThrow()) {
       var draft = new ZoneDraft(lease.get(), new OwnerLookup(hasher), new NodeRRsets(ORIGIN));
       for (int type : draft.types(owner)) {
         var data = draft.get(owner, type);

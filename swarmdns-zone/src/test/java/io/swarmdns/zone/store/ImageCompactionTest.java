@@ -10,6 +10,7 @@ import io.swarmdns.zone.memory.Region;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -29,7 +30,7 @@ class ImageCompactionTest {
 
   @AfterEach
   void assertNoLeak() {
-    store.commit(List.of(new ZoneChange.Remove(TestZones.ORIGIN)));
+    store.commit(List.of(new ZoneChange.Remove(ZoneId.of(TestZones.ORIGIN))));
     assertEquals(0, store.epochs().collect());
     assertEquals(bytesBefore, Region.bytesInUse());
   }
@@ -38,7 +39,7 @@ class ImageCompactionTest {
   void foldingChangesNeitherContentNorSerial() {
     edit(delete("b"), add("new"));
     String before = dump();
-    store.fold(TestZones.ORIGIN);
+    store.fold(ZoneId.of(TestZones.ORIGIN));
     assertEquals(before, dump());
     try (var lease = lease()) {
       assertFalse(lease.get().isEdited());
@@ -84,7 +85,7 @@ class ImageCompactionTest {
   private void edit(RRsetEdit... edits) {
     assertInstanceOf(
         Commit.Done.class,
-        store.commit(List.of(new ZoneChange.Edit(TestZones.ORIGIN, List.of(edits)))));
+        store.commit(List.of(new ZoneChange.Edit(ZoneId.of(TestZones.ORIGIN), List.of(edits)))));
   }
 
   private static RRsetEdit delete(String label) {
@@ -96,7 +97,7 @@ class ImageCompactionTest {
   }
 
   private Lease<ZoneVersion> lease() {
-    return store.lease(TestZones.ORIGIN).orElseThrow();
+    return store.lease(ZoneId.of(TestZones.ORIGIN)).orElseThrow();
   }
 
   private String dump() {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.swarmdns.zone.memory.Region;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,7 @@ final class ImagePackerTest {
   /// Builds a zone with `names` names below its apex.
   private static ZoneVersion zone(int number, int names) {
     var origin = DomainName.parse("z" + number + ".test.");
-    try (var builder = new ZoneBuilder(origin, HASHER)) {
+    try (var builder = new ZoneBuilder(ZoneId.of(origin), HASHER)) {
       for (int i = 0; i < names; i++) {
         byte[] owner = DomainName.parse("n" + i + "." + origin).wire();
         byte[] address = {10, (byte) (number >> 8), (byte) number, (byte) i};

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -37,7 +38,7 @@ class NodeReaderTest {
   void builtRecordsAreReadBack() throws IOException {
     Set<String> given = new TreeSet<>();
     var origin = DomainName.parse("example.test.");
-    try (var builder = new ZoneBuilder(origin, new NameHash(7));
+    try (var builder = new ZoneBuilder(ZoneId.of(origin), new NameHash(7));
         var master =
             new Master(
                 new java.io.ByteArrayInputStream(

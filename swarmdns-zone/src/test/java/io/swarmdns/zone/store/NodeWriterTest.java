@@ -3,6 +3,7 @@ package io.swarmdns.zone.store;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,7 +15,7 @@ class NodeWriterTest {
   @ParameterizedTest
   @ValueSource(ints = {254, 255, 256, 300, 600})
   void typesBeyondTheNodeLimitAreReportedAndOmitted(int types) {
-    try (var builder = new ZoneBuilder(TestZones.ORIGIN, new NameHash(5))) {
+    try (var builder = new ZoneBuilder(ZoneId.of(TestZones.ORIGIN), new NameHash(5))) {
       for (int i = 0; i < types; i++) {
         TestZones.add(builder, TestZones.name("a"), FIRST_PRIVATE_TYPE - i, new byte[] {1});
       }
@@ -34,7 +35,8 @@ class NodeWriterTest {
     for (int i = 0; i < 300; i++) {
       var edit =
           new RRsetEdit(TestZones.name("a"), FIRST_PRIVATE_TYPE - i, 60, List.of(new byte[1]));
-      var commit = store.commit(List.of(new ZoneChange.Edit(TestZones.ORIGIN, List.of(edit))));
+      var commit =
+          store.commit(List.of(new ZoneChange.Edit(ZoneId.of(TestZones.ORIGIN), List.of(edit))));
       assertEquals(i < 255, commit instanceof Commit.Done, "type " + i);
     }
   }

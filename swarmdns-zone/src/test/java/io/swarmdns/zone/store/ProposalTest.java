@@ -10,13 +10,13 @@ import io.swarmdns.zone.memory.Region;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Refusal.Kind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -39,7 +39,8 @@ class ProposalTest {
   void assertNoLeak() {
     for (var each : List.of(store, follower)) {
       each.discardProposals();
-      each.commit(List.of(new ZoneChange.Remove(ONE), new ZoneChange.Remove(TWO)));
+      each.commit(
+          List.of(new ZoneChange.Remove(ZoneId.of(ONE)), new ZoneChange.Remove(ZoneId.of(TWO))));
       assertEquals(0, each.epochs().collect());
     }
     assertEquals(bytesBefore, Region.bytesInUse());
@@ -145,8 +146,8 @@ class ProposalTest {
     serve(TWO, "a");
     var proposal = proposed(edit(ONE, "b", 1), edit(TWO, "b", 1));
     var before = store.current();
-    try (var one = store.lease(ONE).orElseThrow();
-        var two = store.lease(TWO).orElseThrow()) {
+    try (var one = store.lease(ZoneId.of(ONE)).orElseThrow();
+        var two = store.lease(ZoneId.of(TWO)).orElseThrow()) {
       store.publish(proposal);
       assertEquals(one.get(), version(before, ONE));
       assertEquals(two.get(), version(before, TWO));
@@ -158,7 +159,7 @@ class ProposalTest {
   }
 
   private static ZoneVersion version(ZoneTable table, DomainName origin) {
-    var zone = table.get(origin);
+    var zone = table.get(ZoneId.of(origin));
     if (zone == null) {
       throw new AssertionError("no zone " + origin);
     }
@@ -171,14 +172,14 @@ class ProposalTest {
     proposals.add(proposed(create(ONE)));
     assertEquals(Kind.ZONE_EXISTS, refused(create(ONE)).kind());
     proposals.add(proposed(edit(ONE, "b", 1)));
-    proposals.add(proposed(new ZoneChange.Remove(ONE)));
+    proposals.add(proposed(new ZoneChange.Remove(ZoneId.of(ONE))));
     assertEquals(Kind.NO_SUCH_ZONE, refused(edit(ONE, "b", 1)).kind());
     proposals.add(proposed(create(ONE)));
-    assertTrue(store.lease(ONE).isEmpty());
+    assertTrue(store.lease(ZoneId.of(ONE)).isEmpty());
     var serials = new ArrayList<Integer>();
     for (var proposal : proposals) {
       store.publish(proposal);
-      serials.add(store.current().get(ONE) == null ? 0 : serial(ONE));
+      serials.add(store.current().get(ZoneId.of(ONE)) == null ? 0 : serial(ONE));
     }
     assertEquals(List.of(1, 2, 0, 1), serials);
   }
@@ -189,8 +190,8 @@ class ProposalTest {
     store.commit(List.of(edit(ONE, "b", 1)));
     var nothing = proposed(edit(ONE, "b", 1));
     assertTrue(nothing.results().isEmpty());
-    store.subscribe((origin, _, _) -> {
-      throw new AssertionError("unexpected notification for " + origin);
+    store.addListener((zone, _, _) -> {
+      throw new AssertionError("unexpected notification for " + zone);
     });
     store.publish(nothing);
     assertEquals(2, serial(ONE));
@@ -202,9 +203,9 @@ class ProposalTest {
     store.commit(List.of(edit(ONE, "b", 1)));
     var first = proposed(edit(ONE, "c", 1));
     var second = proposed(edit(ONE, "b", 2), create(TWO));
-    store.fold(ONE);
+    store.fold(ZoneId.of(ONE));
     ZoneImage image;
-    try (var lease = store.lease(ONE).orElseThrow()) {
+    try (var lease = store.lease(ZoneId.of(ONE)).orElseThrow()) {
       assertTrue(!lease.get().isEdited());
       image = lease.get().image();
     }
@@ -214,7 +215,7 @@ class ProposalTest {
     store.publish(third);
     assertEquals(5, serial(ONE));
     assertTrue(dump(store, ONE).contains("c.one.test. 0 1 300 0a000002\n"));
-    try (var lease = store.lease(ONE).orElseThrow()) {
+    try (var lease = store.lease(ZoneId.of(ONE)).orElseThrow()) {
       assertEquals(image, lease.get().image());
       assertEquals(DigestSum.of(lease.get()), lease.get().digest());
     }
@@ -224,12 +225,14 @@ class ProposalTest {
   void preconditionsSeeTheNewestProposal() {
     serve(ONE, "a");
     var first = proposed(edit(ONE, "b", 1));
-    var at = new Precondition.SerialIs(ONE, 1);
+    var at = new Precondition.SerialIs(ZoneId.of(ONE), 1);
     var refusal =
         assertInstanceOf(Refusal.class, store.propose(List.of(edit(ONE, "c", 1)), List.of(at)));
     assertEquals(
         Refusal.of(
-            Kind.PRECONDITION, ONE, "zone one.test. has serial 2, but serial 1 was expected"),
+            Kind.PRECONDITION,
+            ZoneId.of(ONE),
+            "zone one.test. has serial 2, but serial 1 was expected"),
         refusal);
     store.publish(first);
   }
@@ -256,7 +259,8 @@ class ProposalTest {
     var proposal = proposed(edit(ONE, "b", 1));
     assertEquals(Kind.PREDECESSOR, kind(follower.apply(proposal.results())));
     assertEquals(
-        Kind.PREDECESSOR, kind(follower.apply(proposed(new ZoneChange.Remove(ONE)).results())));
+        Kind.PREDECESSOR,
+        kind(follower.apply(proposed(new ZoneChange.Remove(ZoneId.of(ONE))).results())));
     var create = assertInstanceOf(ZoneResult.Replaced.class, first(proposed(create(ONE))));
     create.version().retain();
     assertEquals(Kind.PREDECESSOR, kind(follower.apply(List.of(create))));
@@ -304,7 +308,7 @@ class ProposalTest {
         follower.apply(
             List.of(
                 new ZoneResult.Edited(
-                    ONE, edited.predecessor(), edited.successor(), List.of(changes)))));
+                    ZoneId.of(ONE), edited.predecessor(), edited.successor(), List.of(changes)))));
   }
 
   private static RRsetChange change(
@@ -321,7 +325,7 @@ class ProposalTest {
             ZoneResult.Edited.class,
             proposed(
                     new ZoneChange.Update(
-                        ONE,
+                        ZoneId.of(ONE),
                         List.of(
                             new EditOperation.DeleteName(name(ONE, "a")),
                             new EditOperation.AddRecords(
@@ -329,7 +333,7 @@ class ProposalTest {
                 .results()
                 .getFirst());
     store.discardProposals();
-    try (var lease = store.lease(ONE).orElseThrow()) {
+    try (var lease = store.lease(ZoneId.of(ONE)).orElseThrow()) {
       var there = ZoneEditor.apply(lease.get(), edited.changes(), new Workbench(hasher));
       var inverted = edited.changes().stream().map(RRsetChange::inverted).toList();
       var back = ZoneEditor.apply(there, inverted, new Workbench(hasher));
@@ -344,7 +348,7 @@ class ProposalTest {
   void aStoreWithOnlyDirectCommitsComputesNoDigest() {
     serve(ONE, "a");
     store.commit(List.of(edit(ONE, "b", 1)));
-    try (var lease = store.lease(ONE).orElseThrow()) {
+    try (var lease = store.lease(ZoneId.of(ONE)).orElseThrow()) {
       assertNull(lease.get().knownDigest());
     }
   }
@@ -366,9 +370,10 @@ class ProposalTest {
     }
     var edits = labels.stream().map(label -> RRsetEdit.delete(name(ONE, label), RrType.A)).toList();
     if (order.equals("at once")) {
-      store.commit(List.of(new ZoneChange.Edit(ONE, edits)));
+      store.commit(List.of(new ZoneChange.Edit(ZoneId.of(ONE), edits)));
     } else {
-      edits.forEach(edit -> store.commit(List.of(new ZoneChange.Edit(ONE, List.of(edit)))));
+      edits.forEach(
+          edit -> store.commit(List.of(new ZoneChange.Edit(ZoneId.of(ONE), List.of(edit)))));
     }
     assertEquals("one.test.", dump(store, ONE).strip().split("\n", -1)[0].split(" ", -1)[0]);
     assertEquals(1, dump(store, ONE).strip().split("\n", -1).length);
@@ -386,7 +391,8 @@ class ProposalTest {
   private static ZoneChange edit(DomainName origin, String label, int last) {
     byte[] address = {10, 0, 0, (byte) last};
     return new ZoneChange.Edit(
-        origin, List.of(new RRsetEdit(name(origin, label), RrType.A, 300, List.of(address))));
+        ZoneId.of(origin),
+        List.of(new RRsetEdit(name(origin, label), RrType.A, 300, List.of(address))));
   }
 
   private static DomainName name(DomainName origin, String label) {
@@ -399,7 +405,7 @@ class ProposalTest {
 
   private Refusal refused(ZoneChange... changes) {
     long bytes = Region.bytesInUse();
-    int versions = InView.versionsOf(Stream.of(changes).map(InView::of).toList()).size();
+    int versions = ZoneChange.versionsOf(List.of(changes)).size();
     var refusal = assertInstanceOf(Refusal.class, store.propose(List.of(changes), List.of()));
     assertTrue(versions > 0 ? Region.bytesInUse() < bytes : Region.bytesInUse() == bytes);
     return refusal;
@@ -410,13 +416,13 @@ class ProposalTest {
   }
 
   private int serial(DomainName origin) {
-    try (var lease = store.lease(origin).orElseThrow()) {
+    try (var lease = store.lease(ZoneId.of(origin)).orElseThrow()) {
       return lease.get().serial();
     }
   }
 
   private static String dump(ZoneStore store, DomainName origin) {
-    try (var lease = store.lease(origin).orElseThrow()) {
+    try (var lease = store.lease(ZoneId.of(origin)).orElseThrow()) {
       return TestZones.dump(lease.get());
     }
   }

@@ -9,6 +9,7 @@ import io.swarmdns.zone.memory.Region;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -87,8 +88,8 @@ class ReplicationModelTest {
           log.clear();
           newest = visible;
         }
-        case 1 -> leader.fold(ORIGINS.get(random.nextInt(2)));
-        case 2 -> follower.fold(ORIGINS.get(random.nextInt(2)));
+        case 1 -> leader.fold(ZoneId.of(ORIGINS.get(random.nextInt(2))));
+        case 2 -> follower.fold(ZoneId.of(ORIGINS.get(random.nextInt(2))));
         case 3, 4, 5, 6 -> publishOne(where);
         default -> propose(random, where);
       }
@@ -99,7 +100,8 @@ class ReplicationModelTest {
     }
     leader.discardProposals();
     for (var store : List.of(leader, follower)) {
-      store.commit(ORIGINS.stream().<ZoneChange>map(ZoneChange.Remove::new).toList());
+      store.commit(
+          ORIGINS.stream().map(ZoneId::of).<ZoneChange>map(ZoneChange.Remove::new).toList());
       assertEquals(0, store.epochs().collect());
     }
     assertEquals(bytesBefore, Region.bytesInUse(), "seed " + seed);
@@ -117,7 +119,7 @@ class ReplicationModelTest {
       Map<DomainName, byte[]> streams = new HashMap<>();
       for (var result : proposal.results()) {
         if (result instanceof ZoneResult.Replaced replaced) {
-          streams.put(replaced.origin(), stream(replaced.version()));
+          streams.put(replaced.zone().origin(), stream(replaced.version()));
         }
       }
       log.add(new Entry(proposal, streams, next));
@@ -147,7 +149,7 @@ class ReplicationModelTest {
                   replaced.predecessor(),
                   replaced.successor(),
                   CanonicalZoneReader.read(
-                      new ByteArrayInputStream(entry.streams().get(result.origin())),
+                      new ByteArrayInputStream(entry.streams().get(result.zone().origin())),
                       followerHash,
                       STREAM_MAX))
               : result);
@@ -158,7 +160,7 @@ class ReplicationModelTest {
 
   private void foldWhileProposing(Random random, String where) throws IOException {
     var origin = ORIGINS.get(random.nextInt(2));
-    var lease = leader.lease(origin);
+    var lease = leader.lease(ZoneId.of(origin));
     if (lease.isEmpty()) {
       return;
     }
@@ -185,7 +187,7 @@ class ReplicationModelTest {
     int kind = random.nextInt(15);
     if (kind == 0) {
       model.remove(origin);
-      return new ZoneChange.Remove(origin);
+      return new ZoneChange.Remove(ZoneId.of(origin));
     }
     int serial = Soa.serial(soa(zone, origin));
     if (kind == 1) {
@@ -205,7 +207,7 @@ class ReplicationModelTest {
     }
     settle(next);
     model.put(origin, next);
-    return new ZoneChange.Update(origin, operations);
+    return new ZoneChange.Update(ZoneId.of(origin), operations);
   }
 
   private static RRsetData soa(Map<Key, RRsetData> zone, DomainName origin) {
@@ -376,7 +378,7 @@ class ReplicationModelTest {
     zone.forEach((key, data) ->
         data.records().forEach(each -> items.add(new Item(key, data.ttlSeconds(), each))));
     Collections.shuffle(items, random);
-    try (var builder = new ZoneBuilder(origin, leaderHash)) {
+    try (var builder = new ZoneBuilder(ZoneId.of(origin), leaderHash)) {
       for (var item : items) {
         byte[] owner = item.key().owner().wire();
         byte[] data = item.data();
@@ -390,8 +392,8 @@ class ReplicationModelTest {
   private void compare(String where) throws IOException {
     for (var origin : ORIGINS) {
       var model = visible.get(origin);
-      var here = leader.lease(origin);
-      var there = follower.lease(origin);
+      var here = leader.lease(ZoneId.of(origin));
+      var there = follower.lease(ZoneId.of(origin));
       assertEquals(model != null, here.isPresent(), where);
       assertEquals(model != null, there.isPresent(), where);
       if (model != null) {

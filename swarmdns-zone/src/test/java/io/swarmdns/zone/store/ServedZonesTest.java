@@ -11,6 +11,7 @@ import io.swarmdns.zone.memory.Region;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,8 @@ class ServedZonesTest {
   private static final DomainName TWO = DomainName.parse("two.test.");
   private static final DomainName THREE = DomainName.parse("three.test.");
 
-  private static final Map<DomainName, Integer> NOWHERE = Map.of(ONE, 0, TWO, 0, THREE, 0);
+  private static final Map<ZoneId, Integer> NOWHERE =
+      Map.of(ZoneId.of(ONE), 0, ZoneId.of(TWO), 0, ZoneId.of(THREE), 0);
 
   private final long bytesBefore = Region.bytesInUse();
   private final NameHash hasher = new NameHash(5);
@@ -42,7 +44,7 @@ class ServedZonesTest {
   void assertNoLeak() {
     for (var store : List.of(rootGroup, second)) {
       for (var origin : List.of(ONE, TWO, THREE)) {
-        store.commit(List.of(new ZoneChange.Remove(origin)));
+        store.commit(List.of(new ZoneChange.Remove(ZoneId.of(origin))));
       }
     }
     assertEquals(0, rootGroup.epochs().collect());
@@ -56,7 +58,7 @@ class ServedZonesTest {
     assertSame(rootGroup.current(), served.current());
     served.incomplete(true);
     served.incomplete(false);
-    served.placed(NOWHERE);
+    served.placeZones(NOWHERE);
     assertSame(rootGroup.current(), served.current());
     create(rootGroup, TWO);
     assertSame(rootGroup.current(), served.current());
@@ -70,7 +72,7 @@ class ServedZonesTest {
     assertEquals("0:1 1:1 -", shown());
     create(second, THREE);
     assertEquals("0:1 1:1 1:1", shown());
-    rootGroup.commit(List.of(new ZoneChange.Remove(ONE)));
+    rootGroup.commit(List.of(new ZoneChange.Remove(ZoneId.of(ONE))));
     assertEquals("- 1:1 1:1", shown());
     served.remove(1);
     assertEquals("- - -", shown());
@@ -80,11 +82,11 @@ class ServedZonesTest {
 
   @Test
   void anExpectedZoneIsRemoteUntilItIsLoaded() {
-    served.expect(Set.of(ONE, TWO));
+    served.expectZones(Set.of(ZoneId.of(ONE), ZoneId.of(TWO)));
     assertEquals("0:elsewhere 0:elsewhere -", shown());
     create(rootGroup, ONE);
     assertEquals("0:1 0:elsewhere -", shown());
-    served.expect(Set.of());
+    served.expectZones(Set.of());
     assertSame(rootGroup.current(), served.current());
   }
 
@@ -102,7 +104,7 @@ class ServedZonesTest {
     assertEquals("0:2 1:3 1:2", shown());
     edit(second, THREE);
     edit(rootGroup, ONE);
-    second.fold(THREE);
+    second.fold(ZoneId.of(THREE));
     assertEquals("0:3 1:3 1:3", shown());
     assertSame(version(second, THREE), version(served.current(), THREE));
   }
@@ -113,7 +115,7 @@ class ServedZonesTest {
     served.add(1, second);
     var before = served.current();
     var two = version(before, TWO);
-    try (var lease = second.lease(THREE).orElseThrow()) {
+    try (var lease = second.lease(ZoneId.of(THREE)).orElseThrow()) {
       edit(second, TWO, THREE);
       assertSame(two, version(before, TWO));
       assertSame(lease.get(), version(before, THREE));
@@ -140,9 +142,12 @@ class ServedZonesTest {
         Thread.ofPlatform()
             .start(() -> {
               for (int i = 0; !done.get(); i++) {
-                served.placed(i % 2 == 0 ? Map.of(ONE, 7, TWO, 1, THREE, 1) : NOWHERE);
+                served.placeZones(
+                    i % 2 == 0
+                        ? Map.of(ZoneId.of(ONE), 7, ZoneId.of(TWO), 1, ZoneId.of(THREE), 1)
+                        : NOWHERE);
                 create(rootGroup, ONE);
-                rootGroup.commit(List.of(new ZoneChange.Remove(ONE)));
+                rootGroup.commit(List.of(new ZoneChange.Remove(ZoneId.of(ONE))));
               }
             });
     int last = 0;
@@ -159,14 +164,14 @@ class ServedZonesTest {
     }
     editor.join();
     operator.join();
-    served.placed(NOWHERE);
+    served.placeZones(NOWHERE);
     assertEquals("- 1:2001 1:2001", shown());
   }
 
   @Test
   void aZoneInAnotherNodesGroupIsRemote() {
     create(rootGroup, ONE);
-    served.placed(Map.of(TWO, 4, THREE, 1));
+    served.placeZones(Map.of(ZoneId.of(TWO), 4, ZoneId.of(THREE), 1));
     assertEquals("0:1 4:elsewhere 1:elsewhere", shown());
     create(second, THREE);
     served.add(1, second);
@@ -176,7 +181,7 @@ class ServedZonesTest {
     assertEquals("0:2 4:elsewhere 1:2", shown());
     served.remove(1);
     assertEquals("0:2 4:elsewhere 1:elsewhere", shown());
-    served.placed(NOWHERE);
+    served.placeZones(NOWHERE);
     assertEquals("0:2 - -", shown());
   }
 
@@ -184,20 +189,20 @@ class ServedZonesTest {
   void aMovingZoneIsServedFromItsAssignedGroup() {
     create(rootGroup, ONE);
     served.add(1, second);
-    served.placed(Map.of(ONE, 1));
+    served.placeZones(Map.of(ZoneId.of(ONE), 1));
     assertEquals("1:elsewhere - -", shown()); // The copy in group 0 receives no changes.
     create(second, ONE);
     edit(second, ONE);
     assertEquals("1:2 - -", shown());
-    served.placed(NOWHERE);
+    served.placeZones(NOWHERE);
     assertEquals("0:1 - -", shown());
-    served.placed(Map.of(ONE, 1));
+    served.placeZones(Map.of(ZoneId.of(ONE), 1));
     create(rootGroup, TWO);
     edit(rootGroup, ONE, TWO); // edits to the hidden copy of ONE must stay invisible
     assertEquals("1:2 0:2 -", shown());
-    rootGroup.commit(List.of(new ZoneChange.Remove(ONE)));
+    rootGroup.commit(List.of(new ZoneChange.Remove(ZoneId.of(ONE))));
     assertEquals("1:2 0:2 -", shown());
-    second.commit(List.of(new ZoneChange.Remove(ONE)));
+    second.commit(List.of(new ZoneChange.Remove(ZoneId.of(ONE))));
     assertEquals("1:elsewhere 0:2 -", shown());
   }
 
@@ -222,7 +227,7 @@ class ServedZonesTest {
     create(rootGroup, TWO);
     edit(rootGroup, ONE);
     rootGroup.silentFor(7);
-    served.placed(Map.of(THREE, 1));
+    served.placeZones(Map.of(ZoneId.of(THREE), 1));
     assertEquals("- - 1:elsewhere", shown());
     assertFalse(served.isSilent());
     served.add(0, rootGroup);
@@ -262,7 +267,7 @@ class ServedZonesTest {
     assertThrows(IllegalArgumentException.class, () -> served.add(2, other));
     served.remove(2);
     served.remove(1);
-    assertNull(served.current().get(TWO));
+    assertNull(served.current().get(ZoneId.of(TWO)));
     served.add(3, second);
     create(second, TWO);
     assertEquals("- 3:1 -", shown());
@@ -280,7 +285,7 @@ class ServedZonesTest {
           var address = new byte[] {10, 0, 0, (byte) (version(store, origin).serial() + 1)};
           var owner = DomainName.parse("a." + origin);
           var edit = new RRsetEdit(owner, RrType.A, 300, List.of(address));
-          return new ZoneChange.Edit(origin, List.of(edit));
+          return new ZoneChange.Edit(ZoneId.of(origin), List.of(edit));
         });
   }
 
@@ -294,7 +299,7 @@ class ServedZonesTest {
   }
 
   private static ZoneVersion version(ZoneTable table, DomainName origin) {
-    var zone = table.get(origin);
+    var zone = table.get(ZoneId.of(origin));
     if (zone == null) {
       throw new AssertionError("no zone " + origin);
     }
@@ -302,7 +307,7 @@ class ServedZonesTest {
   }
 
   private Zone zone(DomainName origin) {
-    var zone = served.current().get(origin);
+    var zone = served.current().get(ZoneId.of(origin));
     if (zone == null) {
       throw new AssertionError("no zone " + origin);
     }
@@ -316,7 +321,7 @@ class ServedZonesTest {
   }
 
   private String shown(DomainName origin) {
-    var zone = served.current().get(origin);
+    var zone = served.current().get(ZoneId.of(origin));
     if (zone == null) {
       return "-";
     }

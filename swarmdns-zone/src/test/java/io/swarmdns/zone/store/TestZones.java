@@ -3,6 +3,7 @@ package io.swarmdns.zone.store;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.HexFormat;
 import java.util.List;
 
@@ -22,7 +23,7 @@ final class TestZones {
   }
 
   static ZoneVersion zone(DomainName origin, NameHash hasher, String... names) {
-    try (var builder = new ZoneBuilder(origin, hasher)) {
+    try (var builder = new ZoneBuilder(ZoneId.of(origin), hasher)) {
       add(builder, origin, RrType.SOA, soa(1));
       add(builder, origin, RrType.NS, DomainName.parse("ns.other.").wire());
       for (String name : names) {

@@ -9,6 +9,7 @@ import io.swarmdns.zone.canonical.CanonicalZoneWriter;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.EditOperation.AddRecords;
 import io.swarmdns.zone.store.EditOperation.DeleteRRset;
 import io.swarmdns.zone.store.EditOperation.RemoveRecords;
@@ -75,10 +76,10 @@ class UpdateTest {
     update(new AddRecords(TOKEN, RrType.TXT, 60, List.of(TEXT)));
     assertTrue(isUpdated(TOKEN, RrType.TXT));
     assertFalse(isUpdated(ORIGIN, RrType.SOA));
-    store.fold(ORIGIN);
+    store.fold(ZoneId.of(ORIGIN));
     assertTrue(isUpdated(TOKEN, RrType.TXT));
     var out = new ByteArrayOutputStream();
-    try (var lease = store.lease(ORIGIN).orElseThrow()) {
+    try (var lease = store.lease(ZoneId.of(ORIGIN)).orElseThrow()) {
       CanonicalZoneWriter.write(lease.get(), out);
       var again =
           CanonicalZoneReader.read(
@@ -90,7 +91,8 @@ class UpdateTest {
     store.commit(
         List.of(
             new ZoneChange.Update(
-                ORIGIN, List.of(new AddRecords(TOKEN, RrType.TXT, 60, List.of(new byte[1]))))));
+                ZoneId.of(ORIGIN),
+                List.of(new AddRecords(TOKEN, RrType.TXT, 60, List.of(new byte[1]))))));
     assertFalse(isUpdated(TOKEN, RrType.TXT));
   }
 
@@ -100,8 +102,8 @@ class UpdateTest {
         new AddRecords(TOKEN, RrType.TXT, 60, List.of(TEXT)),
         new AddRecords(A, RrType.A, 300, List.of(new byte[4])));
     var text = TestZones.zone(hasher, "a", "c");
-    try (var lease = store.lease(ORIGIN).orElseThrow()) {
-      var beside = TextBesideUpdates.of(text, lease.get(), hasher);
+    try (var lease = store.lease(ZoneId.of(ORIGIN)).orElseThrow()) {
+      var beside = TextBesideUpdates.of(text, lease.get(), DynamicMarks.all(lease.get()), hasher);
       assertEquals(2, beside.left().size());
       assertTrue(beside.version().updated().contains(TOKEN, RrType.TXT));
       var kept = new ZoneDraft(beside.version(), new OwnerLookup(hasher), new NodeRRsets(ORIGIN));
@@ -140,23 +142,24 @@ class UpdateTest {
 
   private void update(EditOperation... steps) {
     assertEquals(
-        new Commit.Done(), store.commit(List.of(new ZoneChange.Dynamic(ORIGIN, List.of(steps)))));
+        new Commit.Done(),
+        store.commit(List.of(new ZoneChange.Dynamic(ZoneId.of(ORIGIN), List.of(steps)))));
   }
 
   private boolean isUpdated(DomainName owner, int type) {
-    try (var lease = store.lease(ORIGIN).orElseThrow()) {
+    try (var lease = store.lease(ZoneId.of(ORIGIN)).orElseThrow()) {
       return lease.get().updated().contains(owner, type);
     }
   }
 
   private int serial() {
-    try (var lease = store.lease(ORIGIN).orElseThrow()) {
+    try (var lease = store.lease(ZoneId.of(ORIGIN)).orElseThrow()) {
       return lease.get().serial();
     }
   }
 
   private List<Integer> lengths(DomainName owner, int type) {
-    try (var lease = store.lease(ORIGIN).orElseThrow()) {
+    try (var lease = store.lease(ZoneId.of(ORIGIN)).orElseThrow()) {
       var draft = new ZoneDraft(lease.get(), new OwnerLookup(hasher), new NodeRRsets(ORIGIN));
       var data = draft.get(owner, type);
       return data == null ? List.of() : data.records().stream().map(it -> it.length).toList();

@@ -9,6 +9,7 @@ import io.swarmdns.zone.memory.Region;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +44,8 @@ class ZoneStoreTest {
 
   @AfterEach
   void assertNoLeak() {
-    store.commit(List.of(new ZoneChange.Remove(ONE), new ZoneChange.Remove(TWO)));
+    store.commit(
+        List.of(new ZoneChange.Remove(ZoneId.of(ONE)), new ZoneChange.Remove(ZoneId.of(TWO))));
     assertEquals(0, store.epochs().collect());
     assertEquals(bytesBefore, Region.bytesInUse());
   }
@@ -53,7 +55,8 @@ class ZoneStoreTest {
     store.commit(List.of(replace(ONE, "a")));
     var refused = store.commit(List.of(edit(ONE, "b"), replace(TWO, "bad"), replace(three(), "a")));
     assertEquals(
-        new Commit.Refused(new Refusal(Refusal.Kind.INVALID, TWO, List.of("bad"))), refused);
+        new Commit.Refused(new Refusal(Refusal.Kind.INVALID, ZoneId.of(TWO), List.of("bad"))),
+        refused);
     assertEquals(1, serial(ONE));
     assertEquals(1, store.current().size());
   }
@@ -91,15 +94,15 @@ class ZoneStoreTest {
     for (int i = 1; i <= 1000; i++) {
       var address = new byte[] {10, 0, (byte) (i >> 8), (byte) i};
       var edit = new RRsetEdit(DomainName.parse("a." + ONE), RrType.A, 300, List.of(address));
-      store.commit(List.of(new ZoneChange.Edit(ONE, List.of(edit))));
+      store.commit(List.of(new ZoneChange.Edit(ZoneId.of(ONE), List.of(edit))));
     }
-    try (var lease = store.lease(ONE).orElseThrow()) {
+    try (var lease = store.lease(ZoneId.of(ONE)).orElseThrow()) {
       // the edited name, and the apex with the SOA record
       assertEquals(2, lease.get().editedNames());
       assertTrue(lease.get().editedBytes() > 1000 * 100);
     }
-    store.fold(ONE);
-    try (var lease = store.lease(ONE).orElseThrow()) {
+    store.fold(ZoneId.of(ONE));
+    try (var lease = store.lease(ZoneId.of(ONE)).orElseThrow()) {
       assertEquals(0, lease.get().editedBytes());
     }
   }
@@ -117,9 +120,9 @@ class ZoneStoreTest {
   void aZoneThatOccursTwiceIsRefused() {
     store.commit(List.of(replace(ONE, "a")));
     var refused = store.commit(List.of(edit(ONE, "b"), edit(ONE, "c")));
-    assertEquals(ONE, assertInstanceOf(Commit.Refused.class, refused).origin());
+    assertEquals(ONE, assertInstanceOf(Commit.Refused.class, refused).zone().origin());
     refused = store.commit(List.of(replace(TWO, "b"), replace(TWO, "c")));
-    assertEquals(TWO, assertInstanceOf(Commit.Refused.class, refused).origin());
+    assertEquals(TWO, assertInstanceOf(Commit.Refused.class, refused).zone().origin());
     assertEquals(1, serial(ONE));
   }
 
@@ -127,25 +130,25 @@ class ZoneStoreTest {
   void severalZonesChangeInOneCommit() {
     store.commit(List.of(replace(ONE, "a")));
     List<String> told = new ArrayList<>();
-    store.subscribe((origin, before, after) -> told.add(origin + " " + text(before) + text(after)));
+    store.addListener((zone, before, after) -> told.add(zone + " " + text(before) + text(after)));
     store.commit(List.of(edit(ONE, "b"), replace(TWO, "c")));
-    store.commit(List.of(new ZoneChange.Remove(ONE), edit(TWO, "d")));
+    store.commit(List.of(new ZoneChange.Remove(ZoneId.of(ONE)), edit(TWO, "d")));
     assertEquals(List.of("one.test. 12", "two.test. -1", "one.test. 2-", "two.test. 12"), told);
-    assertTrue(store.lease(ONE).isEmpty());
+    assertTrue(store.lease(ZoneId.of(ONE)).isEmpty());
     assertEquals(2, serial(TWO));
   }
 
   @Test
   void removingAnAbsentZoneNotifiesNoListener() {
-    store.subscribe((origin, _, _) -> {
-      throw new AssertionError("unexpected notification for " + origin);
+    store.addListener((zone, _, _) -> {
+      throw new AssertionError("unexpected notification for " + zone);
     });
     Thread.currentThread()
         .setUncaughtExceptionHandler((_, e) -> {
           throw new AssertionError(e);
         });
     try {
-      assertEquals(new Commit.Done(), store.commit(List.of(new ZoneChange.Remove(ONE))));
+      assertEquals(new Commit.Done(), store.commit(List.of(new ZoneChange.Remove(ZoneId.of(ONE)))));
     } finally {
       Thread.currentThread().setUncaughtExceptionHandler(null);
     }
@@ -156,10 +159,10 @@ class ZoneStoreTest {
     List<Throwable> uncaught = new ArrayList<>();
     List<DomainName> told = new ArrayList<>();
     store.commit(List.of(replace(ONE, "a"), replace(TWO, "a")));
-    store.subscribe((_, _, _) -> {
+    store.addListener((_, _, _) -> {
       throw new IllegalStateException("listener failed");
     });
-    store.subscribe((origin, _, _) -> told.add(origin));
+    store.addListener((zone, _, _) -> told.add(zone.origin()));
     Thread.currentThread().setUncaughtExceptionHandler((_, e) -> uncaught.add(e));
     try {
       assertEquals(new Commit.Done(), store.commit(List.of(replace(ONE, "b"), edit(TWO, "b"))));
@@ -172,7 +175,7 @@ class ZoneStoreTest {
   }
 
   private static Commit invalid() {
-    return new Commit.Refused(new Refusal(Refusal.Kind.INVALID, ONE, List.of("bad")));
+    return new Commit.Refused(new Refusal(Refusal.Kind.INVALID, ZoneId.of(ONE), List.of("bad")));
   }
 
   private ZoneChange replace(DomainName origin, String... names) {
@@ -182,7 +185,7 @@ class ZoneStoreTest {
   private static ZoneChange edit(DomainName origin, String label) {
     var owner = DomainName.parse(label + "." + origin);
     return new ZoneChange.Edit(
-        origin, List.of(new RRsetEdit(owner, RrType.A, 300, List.of(new byte[4]))));
+        ZoneId.of(origin), List.of(new RRsetEdit(owner, RrType.A, 300, List.of(new byte[4]))));
   }
 
   private static DomainName three() {
@@ -194,13 +197,13 @@ class ZoneStoreTest {
   }
 
   private String dump(DomainName origin) {
-    try (var lease = store.lease(origin).orElseThrow()) {
+    try (var lease = store.lease(ZoneId.of(origin)).orElseThrow()) {
       return TestZones.dump(lease.get());
     }
   }
 
   private int serial(DomainName origin) {
-    try (var lease = store.lease(origin).orElseThrow()) {
+    try (var lease = store.lease(ZoneId.of(origin)).orElseThrow()) {
       return lease.get().serial();
     }
   }

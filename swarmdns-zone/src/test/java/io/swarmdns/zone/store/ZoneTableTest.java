@@ -1,8 +1,8 @@
 package io.swarmdns.zone.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.name.DomainName;
@@ -100,21 +100,18 @@ class ZoneTableTest {
     assertEquals(model.size(), table.size());
     assertEquals(new HashSet<>(model.values()), new HashSet<>(table.zones()));
     for (var name : names) {
-      assertSame(model.get(name), table.get(name));
+      assertSame(model.get(name), table.get(ZoneId.of(name)));
       byte[] wire = name.wire();
       Memory.copyFromArray(wire, 0, at, wire.length);
       parsed.set(at, wire.length);
-      var enclosing = name;
-      while (!model.containsKey(enclosing) && enclosing.parent().isPresent()) {
-        enclosing = enclosing.parent().get();
-      }
-      int apex = table.apexLabel(parsed, 0);
-      if (model.containsKey(enclosing)) {
-        assertEquals(name.labelCount() - enclosing.labelCount(), apex);
-        assertSame(model.get(enclosing), table.at(parsed, apex));
-      } else {
-        assertEquals(-1, apex);
-        assertNull(table.at(parsed, 0));
+      var suffix = name;
+      for (int label = 0; label <= name.labelCount(); label++) {
+        var zone = model.get(suffix);
+        assertSame(zone, table.at(parsed, label, ZoneId.DEFAULT_VIEW));
+        if (zone != null) {
+          assertTrue(table.firstApexLabel(parsed) <= label && label <= table.lastApexLabel(parsed));
+        }
+        suffix = suffix.parent().orElse(suffix);
       }
     }
   }

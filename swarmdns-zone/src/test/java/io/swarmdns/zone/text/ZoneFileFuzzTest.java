@@ -8,6 +8,7 @@ import io.swarmdns.testkit.cost.LargeInputs;
 import io.swarmdns.testkit.cost.LinearCost;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneBuilder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -60,7 +61,7 @@ final class ZoneFileFuzzTest {
 
   private static Problems read(Path directory, Path file) {
     var problems = new Problems(PROBLEMS_MAX);
-    try (var builder = new ZoneBuilder(ORIGIN, HASH)) {
+    try (var builder = new ZoneBuilder(ZoneId.of(ORIGIN), HASH)) {
       new ZoneFileReader(directory).read(file, ORIGIN, builder, problems, _ -> {});
       builder.build().release();
     }
@@ -98,7 +99,7 @@ final class ZoneFileFuzzTest {
     for (var dialect : ExportDialect.values()) {
       LinearCost.Parser parser =
           () -> {
-            try (var builder = new ZoneBuilder(ORIGIN, HASH)) {
+            try (var builder = new ZoneBuilder(ZoneId.of(ORIGIN), HASH)) {
               ZoneExportReader.read(
                   source, dialect, List.of(), ORIGIN, builder, new Problems(PROBLEMS_MAX));
             }

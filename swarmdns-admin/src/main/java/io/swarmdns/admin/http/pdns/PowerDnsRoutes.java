@@ -30,11 +30,6 @@ public record PowerDnsRoutes(String version, Supplier<String> metrics, Optional<
   /// version with the change types EXTEND and PRUNE.
   private static final String POWERDNS_VERSION = "4.9.12";
 
-  /// Creates the routes of a node without a geolocation database.
-  public PowerDnsRoutes(String version, Supplier<String> metrics) {
-    this(version, metrics, Optional.empty());
-  }
-
   public List<Route> all() {
     var routes = new ArrayList<>(supported());
     routes.add(Swagger.route(supported(), version));

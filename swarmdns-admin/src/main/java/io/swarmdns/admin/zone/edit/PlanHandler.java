@@ -23,7 +23,6 @@ import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.Wait;
 import io.swarmdns.zone.name.ZoneId;
-import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.Proposal;
 import io.swarmdns.zone.store.ZoneResult;
 import java.util.ArrayList;
@@ -76,9 +75,9 @@ public record PlanHandler(EditHandler edits) {
     Consumer<Proposal> reader =
         proposal -> {
           planned.set(PlannedZones.of(state, proposal));
-          for (var result : proposal.resultsInViews()) {
+          for (var result : proposal.results()) {
             if (!proposal.derivedZones().contains(result.zone())) {
-              plans.add(plan(result.zone(), result.value(), proposal));
+              plans.add(plan(result, proposal));
               observe(observer, proposal, result);
             }
           }
@@ -173,8 +172,8 @@ public record PlanHandler(EditHandler edits) {
     }
   }
 
-  private void observe(EditPlan.Observer observer, Proposal proposal, InView<ZoneResult> result) {
-    if (result.value() instanceof ZoneResult.Edited edited) {
+  private void observe(EditPlan.Observer observer, Proposal proposal, ZoneResult result) {
+    if (result instanceof ZoneResult.Edited edited) {
       group()
           .store()
           .inspect(
@@ -196,7 +195,8 @@ public record PlanHandler(EditHandler edits) {
     }
   }
 
-  private ZonePlan plan(ZoneId zone, ZoneResult result, Proposal proposal) {
+  private ZonePlan plan(ZoneResult result, Proposal proposal) {
+    var zone = result.zone();
     var summary = PlanSummary.newBuilder().setOrigin(zone.toString());
     var predecessor = result.predecessor();
     var successor = result.successor();

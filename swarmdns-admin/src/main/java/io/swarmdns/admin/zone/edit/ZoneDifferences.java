@@ -82,7 +82,7 @@ public final class ZoneDifferences {
         throw new IllegalArgumentException("record type " + type + " is out of range");
       }
     }
-    ZoneBranch.requireWellFormed(zone.origin(), changes);
+    ZoneBranch.requireWellFormed(zone, changes);
     return changes;
   }
 }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -25,7 +26,8 @@ final class SwaggerTest {
   private static final Set<String> WITHOUT_ID =
       Set.of("get /api", "get /api/v1", "post " + Route.SERVER + "/zones/{}/cryptokeys/{}");
 
-  private final List<Route> routes = new PowerDnsRoutes("1.2.3", () -> "").supported();
+  private final List<Route> routes =
+      new PowerDnsRoutes("1.2.3", () -> "", Optional.empty()).supported();
   private final JsonObject document =
       JsonParser.parseString(Json.text(Swagger.document(routes, "1.2.3"))).getAsJsonObject();
 

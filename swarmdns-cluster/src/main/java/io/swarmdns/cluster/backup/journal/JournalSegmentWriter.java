@@ -47,8 +47,7 @@ final class JournalSegmentWriter {
       tools.vault().delete(name); // left by a failed write, and never copied
     }
     unfinished = name;
-    Journal.addLinked(
-        tools.vault(), epoch, header, edits.entries(), signer.get(), context.random());
+    Journal.add(tools.vault(), epoch, header, edits.entries(), signer.get(), context.random());
     unfinished = null;
     long bytes = tools.vault().size(name);
     tools.bytes().add(bytes);

@@ -11,7 +11,6 @@ import io.swarmdns.backup.vault.CoveredJournals;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.JoinedVault;
 import io.swarmdns.backup.vault.ObjectName;
-import io.swarmdns.backup.vault.Retention;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.cluster.backup.keys.BackupSigners;
 import io.swarmdns.cluster.node.ClusterContext;
@@ -164,9 +163,9 @@ public final class BackupCopyReconciler {
   /// point, then the journal segments that follow the backup.
   private List<ObjectName> objects(Vault from, int group, SavedGroup saved, SignerKeys signer)
       throws IOException {
-    var contents = new StoredContents();
+
     var name = ObjectName.ofPoint(group, saved.getSequence());
-    var point = contents.point(from.read(name, ObjectName.POINT_BYTES_MAX));
+    var point = StoredContents.point(from.read(name, ObjectName.POINT_BYTES_MAX));
     var objects = new LinkedHashSet<>(point.objects());
     objects.add(name);
     // Abandoned branches are not spread to further vaults.
@@ -180,7 +179,7 @@ public final class BackupCopyReconciler {
     journals.removeAll(CoveredJournals.among(journals));
     for (ObjectName journal : journals) {
       if (journal.span().orElseThrow().last() > point.index()) {
-        objects.add(contents.keyOfJournal(readHeader(from, journal)));
+        objects.add(StoredContents.keyOfJournal(readHeader(from, journal)));
         objects.add(journal);
       }
     }
@@ -192,7 +191,7 @@ public final class BackupCopyReconciler {
       return from.read(journal, JOURNAL_BYTES_MAX);
     }
     try (var in = vault.open(journal)) {
-      return in.readNBytes(Retention.BEGINNING_BYTES);
+      return in.readNBytes(StoredContents.BEGINNING_BYTES);
     }
   }
 

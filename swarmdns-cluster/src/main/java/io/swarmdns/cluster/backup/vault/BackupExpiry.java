@@ -8,8 +8,7 @@ import io.swarmdns.backup.vault.RetentionPolicy;
 import io.swarmdns.system.TrustedTime;
 import java.util.Optional;
 
-/// Decides by which time backups expire. [RetentionPolicy] accepts any time, so a node creates it
-/// only here.
+/// Decides by which time backups expire.
 final class BackupExpiry {
   private BackupExpiry() {}
 
@@ -18,9 +17,8 @@ final class BackupExpiry {
     if (cluster.nodes().isEmpty()) {
       return Optional.empty();
     }
-    long calendarSeconds = now.millis() / 1000;
     return RetentionTime.of(cluster)
-        .map(time -> new BackupAges(time.at(now) / 1000, calendarSeconds, time::createdMillis))
+        .map(time -> new BackupAges(time.at(now), now, time::createdMillis))
         .map(ages -> new RetentionPolicy(keeping, ages));
   }
 }

@@ -141,7 +141,7 @@ public final class BackupHistoryReader {
       throw new IOException("no vault has an intact copy of the restore point");
     }
     // While the signer is unknown, only the structure of the point can be checked.
-    var _ = new StoredContents().point(signed);
+    var _ = StoredContents.point(signed);
     var point = BackupPoint.parseFrom(SignedPoint.parseFrom(signed).getPoint());
     var recipients = new TreeSet<String>();
     for (var key : point.getKeysCount() > 0 ? point.getKeysList() : keys(point.getEpoch())) {

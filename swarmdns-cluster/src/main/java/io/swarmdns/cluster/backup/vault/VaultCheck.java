@@ -186,7 +186,7 @@ final class VaultCheck {
 
   private Optional<String> findUnlocked(OwnVault from, ObjectName point, byte[] bytes)
       throws IOException {
-    var objects = new ArrayList<>(new StoredContents().point(bytes).objects());
+    var objects = new ArrayList<>(StoredContents.point(bytes).objects());
     objects.add(point);
     for (var name : objects) {
       TaskMonitor.step("a request");

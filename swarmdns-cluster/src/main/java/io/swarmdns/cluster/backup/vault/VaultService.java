@@ -196,7 +196,7 @@ public final class VaultService extends VaultGrpc.VaultImplBase {
   private void requireNotInFuture(ObjectName point, DirectoryVault.Draft written)
       throws IOException {
     if (point.sequence() > clock.instant().plus(CLOCK_SKEW_MAX).getEpochSecond()
-        && new StoredContents().dates(written.content()).equals(PointDates.NONE)) {
+        && StoredContents.dates(written.content()).equals(PointDates.NONE)) {
       throw GrpcError.of(
           Status.FAILED_PRECONDITION,
           "backup " + point + " is dated in the future; check the clocks of the nodes");

@@ -66,7 +66,11 @@ final class BackupDrillTest {
   private Epoch backUp() throws IOException {
     var epoch =
         Epoch.begin(
-            local, TestBackups.SIGNER, List.of(TestBackups.ALICE.recipient()), new SecureRandom());
+            local,
+            TestBackups.SIGNER,
+            List.of(TestBackups.ALICE.recipient()),
+            List.of(),
+            new SecureRandom());
     keys.add(OpenedKey.newBuilder().setEpoch(epoch.id()).setKey(epoch.key()).build());
     group.savePoint(local, epoch, TestBackups.SIGNER);
     return epoch;

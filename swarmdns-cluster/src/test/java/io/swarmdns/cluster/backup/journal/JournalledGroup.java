@@ -34,6 +34,7 @@ import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.EditOperation;
 import io.swarmdns.zone.store.Proposal;
 import io.swarmdns.zone.store.ZoneChange;
@@ -174,9 +175,9 @@ public final class JournalledGroup implements AutoCloseable {
   private void change(ZoneChange... changes) throws IOException {
     var proposal = (Proposal) store.propose(List.of(changes), List.of());
     var changeset = FinishedChangeset.newBuilder().setAuthor("somebody");
-    for (var result : proposal.resultsInViews()) {
+    for (var result : proposal.results()) {
       var message = ZoneMessages.message(result);
-      if (result.value() instanceof ZoneResult.Replaced replaced) {
+      if (result instanceof ZoneResult.Replaced replaced) {
         var stream = new ByteArrayOutputStream();
         CanonicalZoneWriter.write(replaced.version(), stream);
         message.setStream(ByteString.copyFrom(stream.toByteArray()));
@@ -195,7 +196,7 @@ public final class JournalledGroup implements AutoCloseable {
             + " 1 1 1 1\n@ 60 NS a\na 60 A 192.0.2.1\n";
     var loaded =
         new ZoneTextLoader(hasher, InstantSource.system())
-            .load(TextSource.of("text", text), DomainName.parse(zone), _ -> {});
+            .load(TextSource.of("text", text), ZoneId.ofOrigin(zone), _ -> {});
     change(new ZoneChange.Create(loaded.version().orElseThrow()));
   }
 
@@ -207,14 +208,14 @@ public final class JournalledGroup implements AutoCloseable {
       byte[] data = {10, 0, 0, (byte) address};
       changes.add(
           new ZoneChange.Update(
-              DomainName.parse(zone),
+              ZoneId.ofOrigin(zone),
               List.of(new EditOperation.SetRRset(owner, RrType.A, TTL_SECONDS, List.of(data)))));
     }
     change(changes.toArray(ZoneChange[]::new));
   }
 
   public void remove(String zone) throws IOException {
-    change(new ZoneChange.Remove(DomainName.parse(zone)));
+    change(new ZoneChange.Remove(ZoneId.ofOrigin(zone)));
   }
 
   public void set(Setting... settings) {
@@ -288,7 +289,7 @@ public final class JournalledGroup implements AutoCloseable {
                     .getPosition())
             .setGroup(number)
             .setTerm(term);
-    Journal.addLinked(vault, epoch, header.build(), edits.entries(), signer, random);
+    Journal.add(vault, epoch, header.build(), edits.entries(), signer, random);
   }
 
   public HistoryPosition positionAt(long index) {

@@ -87,7 +87,7 @@ class ClusterRestoreTest {
   @BeforeEach
   void setUp() throws IOException {
     vault = new DirectoryVault(directory);
-    epoch = Epoch.begin(vault, signer, List.of(alice.recipient()), random);
+    epoch = Epoch.begin(vault, signer, List.of(alice.recipient()), List.of(), random);
   }
 
   @AfterEach
@@ -264,7 +264,7 @@ class ClusterRestoreTest {
     var state = new GroupState(store, new ProposedVersions(store));
     var served = new ServedZones(store);
     var restricted = new HashSet<Set<ZoneId>>();
-    store.subscribe((_, _, _) -> restricted.add(served.restrictedZones()));
+    store.addListener((_, _, _) -> restricted.add(served.restrictedZones()));
     state.serveDuringRestore(served);
     state.restore(new ByteArrayInputStream(snapshot(END)), 1, 1);
     assertEquals(Set.of(Set.of(ZoneId.parse("quiet."))), restricted);

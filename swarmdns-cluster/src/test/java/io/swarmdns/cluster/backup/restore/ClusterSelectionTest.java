@@ -370,12 +370,12 @@ class ClusterSelectionTest {
     var newest = own.backUpFiles(200);
     new Cluster(3).atTop().encryptFor(bob).backUp().backUpFiles(300);
     var vault = find(alice).select("").vault();
-    assertEquals(
-        200,
-        FilePoints.newest(vault, "n1", Long.MAX_VALUE, alice.signer()).orElseThrow().getSequence());
+    var refused = new ArrayList<String>();
+    var intact = FilePoints.newest(vault, "n1", Long.MAX_VALUE, alice.signer(), refused);
+    assertEquals(200, intact.orElseThrow().getSequence());
+    assertEquals(List.of(), refused);
     assertTrue(verify(alice).isGood());
     damage.apply(own.file(newest));
-    var refused = new ArrayList<String>();
     var older = FilePoints.newest(vault, "n1", Long.MAX_VALUE, alice.signer(), refused);
     assertEquals(100, older.orElseThrow().getSequence());
     assertEquals(1, refused.size());

@@ -44,7 +44,8 @@ class RestoredSerialsTest {
     var signer = new PointSigner(ByteString.copyFromUtf8("sixteen bytes..."), new byte[] {7});
     var alice = BackupIdentity.create(signer.keys(), random);
     var vault = new DirectoryVault(directory);
-    group.savePoint(vault, Epoch.begin(vault, signer, List.of(alice.recipient()), random), signer);
+    group.savePoint(
+        vault, Epoch.begin(vault, signer, List.of(alice.recipient()), List.of(), random), signer);
     var bytes = new ByteArrayOutputStream();
     try (var backup =
         ClusterRestore.open(vault, alice, Long.MAX_VALUE, 2_000_000, new ArrayList<>())) {

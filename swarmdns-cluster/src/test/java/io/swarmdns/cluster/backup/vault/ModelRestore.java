@@ -71,9 +71,14 @@ record ModelRestore(
   /// @return the time of the restored backup, after checking its content
   static long runForFiles(Request request, String node) throws IOException {
     var saved = request.select();
-    var point =
-        FilePoints.newest(saved.vault(), node, request.untilMillis, saved.identity().signer())
-            .orElseThrow(() -> new IOException("no backup of files is old enough"));
+    var refused = new ArrayList<String>();
+    var newest =
+        FilePoints.newest(
+            saved.vault(), node, request.untilMillis, saved.identity().signer(), refused);
+    if (!refused.isEmpty()) {
+      throw new IOException(refused.getFirst());
+    }
+    var point = newest.orElseThrow(() -> new IOException("no backup of files is old enough"));
     try (var archive = FilePoints.open(saved.vault(), point, saved.identity())) {
       assertEquals(
           ModelBackup.fileContent(point.getTimeMillis()),

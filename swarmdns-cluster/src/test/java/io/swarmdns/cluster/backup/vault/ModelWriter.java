@@ -179,7 +179,7 @@ final class ModelWriter {
       return Optional.empty();
     }
     byte[] signed = vault.read(point, ObjectName.POINT_BYTES_MAX);
-    var objects = new LinkedHashSet<>(new StoredContents().point(signed).objects());
+    var objects = new LinkedHashSet<>(StoredContents.point(signed).objects());
     objects.add(point);
     cluster
         .backups

@@ -16,7 +16,9 @@ import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.backup.vault.PointDates;
 import io.swarmdns.backup.vault.VaultPlace;
+import io.swarmdns.proto.Lineage;
 import io.swarmdns.testkit.peer.MemoryBucket;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -66,6 +68,8 @@ class VaultCheckTest {
           local,
           epoch,
           new Points.State(0, 1, ByteString.EMPTY, 1, 1, 1, List.of(0)),
+          Lineage.getDefaultInstance(),
+          PointDates.NONE,
           archive.finish(),
           signer);
     }

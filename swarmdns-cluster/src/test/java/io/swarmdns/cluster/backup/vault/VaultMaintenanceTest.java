@@ -21,10 +21,12 @@ import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.Keeping;
 import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.backup.vault.PointDates;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.backup.vault.VaultPlace;
 import io.swarmdns.proto.DamagedBackup;
 import io.swarmdns.proto.EnrolledNode;
+import io.swarmdns.proto.Lineage;
 import io.swarmdns.proto.SavedGroup;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -117,8 +119,16 @@ class VaultMaintenanceTest {
         archive.begin("zone");
         archive.write(1);
         long seconds = point.sequence();
-        var state = new Points.State(0, seconds, previous, 1, 1, seconds * 1000);
-        previous = Points.add(vault, epoch, state, archive.finish(), SIGNER);
+        var state = new Points.State(0, seconds, previous, 1, 1, seconds * 1000, List.of(0));
+        previous =
+            Points.add(
+                vault,
+                epoch,
+                state,
+                Lineage.getDefaultInstance(),
+                PointDates.NONE,
+                archive.finish(),
+                SIGNER);
       }
     }
   }
@@ -223,10 +233,7 @@ class VaultMaintenanceTest {
   /// Flips a bit, and keeps the size and the time of the file.
   private ObjectName rotPackOf(ObjectName point) throws IOException {
     var pack =
-        new StoredContents()
-            .point(vault.read(point, ObjectName.POINT_BYTES_MAX))
-            .objects()
-            .getLast();
+        StoredContents.point(vault.read(point, ObjectName.POINT_BYTES_MAX)).objects().getLast();
     var file = vault.directory().resolve(pack.text());
     var modified = Files.getLastModifiedTime(file);
     byte[] bytes = Files.readAllBytes(file);
@@ -369,7 +376,8 @@ class VaultMaintenanceTest {
   @Test
   void anIntactObjectReturnsFromQuarantine() throws IOException {
     recordNewest(NEWEST, "n1");
-    vault.putAside(NEWEST);
+    vault.quarantine().put(NEWEST, vault.read(NEWEST, ObjectName.POINT_BYTES_MAX));
+    vault.delete(NEWEST);
 
     pollAfter(INITIAL_DELAY);
 

@@ -3,7 +3,7 @@ package io.swarmdns.server.it.backup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.swarmdns.backup.archive.EpochKeys;
-import io.swarmdns.backup.archive.Journal;
+import io.swarmdns.backup.archive.GroupHistory;
 import io.swarmdns.backup.archive.Points;
 import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.keys.IdentityFile;
@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -94,14 +95,15 @@ class JournalIT {
     var refused = new ArrayList<String>();
     var point = Points.signedBy(identity.signer(), vault, refused).getLast();
     var entries = new StringBuilder();
-    Journal.read(
-        vault,
-        0,
-        point.getIndex(),
-        identity.signer(),
-        EpochKeys.of(vault, identity),
-        entry -> entries.append(entry.getEntry().toString(StandardCharsets.ISO_8859_1)),
-        refused);
+    var history = GroupHistory.read(vault, identity.signer(), List.of(), refused).get(0);
+    Objects.requireNonNull(history)
+        .journal()
+        .read(
+            point.getIndex(),
+            0,
+            EpochKeys.of(vault, identity),
+            entry -> entries.append(entry.getEntry().toString(StandardCharsets.ISO_8859_1)),
+            refused);
     assertEquals(List.of(), refused);
     var missing = acknowledged.stream().filter(owner -> entries.indexOf(owner) < 0).toList();
     assertEquals(List.of(), missing, () -> directory + " from index " + point.getIndex());

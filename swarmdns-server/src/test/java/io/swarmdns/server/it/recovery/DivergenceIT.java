@@ -10,6 +10,7 @@ import io.swarmdns.server.it.TestCluster;
 import io.swarmdns.server.it.TestNode;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Commit;
 import io.swarmdns.zone.store.ZoneChange;
 import io.swarmdns.zone.text.TextSource;
@@ -117,7 +118,7 @@ class DivergenceIT {
   private static void corruptZone(Node node, DomainName origin) {
     var zone =
         new ZoneTextLoader(node.store().hasher(), InstantSource.system())
-            .load(TextSource.of("fault", TEXT.formatted("192.0.2.66")), origin, _ -> {})
+            .load(TextSource.of("fault", TEXT.formatted("192.0.2.66")), ZoneId.of(origin), _ -> {})
             .version()
             .orElseThrow();
     var commit = node.store().commit(List.of(new ZoneChange.Replace(zone)));

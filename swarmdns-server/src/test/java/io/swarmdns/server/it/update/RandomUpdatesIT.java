@@ -28,6 +28,7 @@ import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.store.NodeNames;
 import io.swarmdns.zone.store.NodeReader;
@@ -334,7 +335,7 @@ final class RandomUpdatesIT {
     var origin = DomainName.parse(zone.origin);
     var loaded =
         new ZoneTextLoader(new NameHash(1), InstantSource.system())
-            .load(TextSource.of("export", export), origin, _ -> {});
+            .load(TextSource.of("export", export), ZoneId.of(origin), _ -> {});
     assertTrue(loaded.version().isPresent(), () -> loaded.problems().list() + " in " + context);
     var version = loaded.version().orElseThrow();
     var imported = new ArrayList<WireRecord>();

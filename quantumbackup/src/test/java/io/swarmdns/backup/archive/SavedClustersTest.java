@@ -10,7 +10,9 @@ import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.OwnVault;
+import io.swarmdns.backup.vault.PointDates;
 import io.swarmdns.backup.vault.VaultPlace;
+import io.swarmdns.proto.Lineage;
 import io.swarmdns.proto.Succession;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Tests several clusters that store their backups in one vault, including clusters that were
 /// restored from another cluster's backups.
-class SavedSwarmTest {
+class SavedClustersTest {
   @TempDir
   @SuppressWarnings("NullAway.Init") // set by JUnit
   Path directory;
@@ -49,18 +51,33 @@ class SavedSwarmTest {
     var recipients = List.of(alice.recipient(), bob.recipient());
     var epoch = Epoch.begin(vault, signer, recipients, successions, random);
     try (var archive = new ArchiveWriter(vault, epoch, random)) {
-      var state = new Points.State(0, sequence, ByteString.EMPTY, 10, 1, 1000L * sequence);
-      Points.add(vault, epoch, state, archive.finish(), signer);
+      var state =
+          new Points.State(0, sequence, ByteString.EMPTY, 10, 1, 1000L * sequence, List.of(0));
+      Points.add(
+          vault,
+          epoch,
+          state,
+          Lineage.getDefaultInstance(),
+          PointDates.NONE,
+          archive.finish(),
+          signer);
     }
-    Journal.add(vault, epoch, new Journal.Range(0, 1, 10, 11), List.of(), signer, random);
+    TestJournal.add(vault, epoch, new TestJournal.Range(0, 1, 10, 11), List.of(), signer, random);
     return epoch;
   }
 
+  private static List<SavedClusters.Cluster> trusted(Path place, BackupIdentity identity)
+      throws IOException {
+    return SavedClusters.in(List.of(VaultPlace.parse(place.toString())), identity).trusted();
+  }
+
   private List<String> found(BackupIdentity identity) throws IOException {
-    var places = List.of(VaultPlace.parse(directory.toString()));
-    return SavedSwarm.in(places, identity).stream()
-        .map(saved -> saved.until().getEpochSecond() + " " + saved.identity().signer().hashCode())
-        .toList();
+    var found = new ArrayList<String>();
+    for (var saved : trusted(directory, identity)) {
+      long seconds = saved.lastChange().orElseThrow().getEpochSecond();
+      found.add(seconds + " " + saved.identity().signer().hashCode());
+    }
+    return found;
   }
 
   private static String shown(int sequence, PointSigner signer) {
@@ -80,12 +97,10 @@ class SavedSwarmTest {
     for (var recipient : List.of(alice, bob)) {
       assertEquals(List.of(shown(5, first), shown(6, second), shown(7, third)), found(recipient));
     }
-    for (var saved : SavedSwarm.in(List.of(VaultPlace.parse("" + directory)), alice)) {
+    for (var saved : trusted(directory, alice)) {
       var refused = new ArrayList<String>();
       assertEquals(1, Points.signedBy(saved.identity().signer(), saved.vault(), refused).size());
-      var keys = EpochKeys.of(saved.vault(), saved.identity());
-      var own = saved.identity().signer();
-      assertEquals(11, Journal.verify(saved.vault(), 0, 10, own, keys, _ -> {}, refused));
+      assertEquals(11, TestJournal.read(saved.vault(), 10, saved.identity(), refused));
       assertEquals(List.of(), refused);
     }
   }
@@ -134,11 +149,10 @@ class SavedSwarmTest {
     Files.createDirectory(data.resolve("keys")); // does not make the data directory a vault
     try {
       for (String named : List.of("", "var/lib/swarmdns", "var/lib/swarmdns/backup")) {
-        var place = VaultPlace.parse(disk.resolve(named).toString());
-        assertEquals(1, SavedSwarm.in(List.of(place), alice).size(), named);
+        assertEquals(1, trusted(disk.resolve(named), alice).size(), named);
       }
-      var nothing = VaultPlace.parse(disk.resolve("nothing").toString());
-      var missing = assertThrows(IOException.class, () -> SavedSwarm.in(List.of(nothing), alice));
+      var nothing = disk.resolve("nothing");
+      var missing = assertThrows(IOException.class, () -> trusted(nothing, alice));
       assertTrue(missing.toString().contains("no such directory"), missing.toString());
     } finally {
       Files.move(data.resolve("backup"), directory);
