@@ -41,8 +41,8 @@ import io.swarmdns.ctl.web.ApiKeyCommand;
 import io.swarmdns.ctl.web.WebCommand;
 import io.swarmdns.ctl.zone.ZoneCommand;
 import io.swarmdns.system.ExceptionText;
-import io.swarmdns.system.InvalidTextException;
 import io.swarmdns.zone.input.InvalidInputException;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.AnnotatedElement;
@@ -209,7 +209,7 @@ public final class Main extends CommandGroup implements RootCommand {
     CommandFailure failure =
         switch (e) {
           case CommandFailure known -> known;
-          case InvalidInputException _, InvalidTextException _ ->
+          case InvalidInputException _, CharConversionException _ ->
               CommandFailure.usage(String.valueOf(e.getMessage()));
           default -> CommandFailure.failed(text(e));
         };

@@ -63,7 +63,7 @@ class TextFilesTest {
   void invalidBytesInRecordDataAreAnError() throws Exception {
     var run = batch("\nset www TXT \"B\u00fcro\"\n", "windows-1252");
     assertEquals(2, run.code());
-    assertTrue(run.err().contains("changes:2: the line is not valid UTF-8"), run.err());
+    assertTrue(run.err().contains("line 2: the text is not valid UTF-8"), run.err());
     assertEquals(List.of(), cluster.changesets);
   }
 

@@ -2,7 +2,7 @@ package io.swarmdns.convert;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.proto.SteeringDefinitions;
-import io.swarmdns.system.ByteOrderMark;
+import io.swarmdns.system.text.TextFiles;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.ExportDialect;
@@ -14,7 +14,7 @@ import io.swarmdns.zone.text.TextSource;
 import io.swarmdns.zone.text.ZoneExportReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.apache.commons.io.input.ReaderInputStream;
 
 /// A file to import, in any supported format and encoding.
 public final class ImportSource {
@@ -38,7 +39,7 @@ public final class ImportSource {
 
   private final Path path;
   private final String name;
-  private final boolean isUtf16;
+  private final Charset encoding;
   private final Optional<TableHeader> tableHeader;
   private final boolean isHostsFile;
   private final String head;
@@ -52,8 +53,8 @@ public final class ImportSource {
     this.path = path;
     this.name = name;
     byte[] bytes = readHead(Files.newInputStream(path));
-    isUtf16 = ByteOrderMark.isUtf16(bytes, bytes.length);
-    bytes = isUtf16 ? readHead(openUtf16()) : bytes;
+    encoding = TextFiles.encoding(bytes);
+    bytes = isUtf8() ? bytes : readHead(openWithMark());
     head = new String(bytes, StandardCharsets.ISO_8859_1);
     var text = withoutMark(head);
     isHostsFile = HostsReader.recognizes(text);
@@ -100,17 +101,22 @@ public final class ImportSource {
 
   /// Opens the text without its byte order mark. UTF-16 is converted to UTF-8.
   public InputStream open() throws IOException {
-    if (isUtf16) {
-      return openUtf16();
-    }
-    var in = Files.newInputStream(path);
+    var in = openWithMark();
     in.skipNBytes(head.startsWith(UTF8_BOM) ? UTF8_BOM.length() : 0);
     return in;
   }
 
-  private InputStream openUtf16() throws IOException {
-    return new Utf8Stream(
-        new InputStreamReader(Files.newInputStream(path), StandardCharsets.UTF_16));
+  /// A UTF-8 file is not decoded, because the data of a zone file are bytes.
+  private InputStream openWithMark() throws IOException {
+    if (isUtf8()) {
+      return Files.newInputStream(path);
+    }
+    var text = Files.newBufferedReader(path, encoding);
+    return ReaderInputStream.builder().setReader(text).setCharset(StandardCharsets.UTF_8).get();
+  }
+
+  private boolean isUtf8() {
+    return encoding.equals(StandardCharsets.UTF_8);
   }
 
   ExportDialect dialect() {
@@ -155,7 +161,7 @@ public final class ImportSource {
   boolean isPlain(DomainName origin, Supplier<List<String>> defaultNameServers) throws IOException {
     return format == TextFormat.ZONE_FILE
         && !isHostsFile
-        && !isUtf16
+        && isUtf8()
         && dialect() == ExportDialect.STANDARD
         && provider.isEmpty()
         && !start.startsWithUndottedName(origin)

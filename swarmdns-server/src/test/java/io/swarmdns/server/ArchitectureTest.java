@@ -230,7 +230,7 @@ class ArchitectureTest {
 
   /// A class that decodes a user's file by itself would misread other encodings.
   @Test
-  void onlyTextFileDecoderDecodesTheFilesOfUsers() {
+  void onlyTextFilesDecodesTheFilesOfUsers() {
     var zoneFileReaders =
         Set.of(
             "HostsReader",
@@ -272,9 +272,9 @@ class ArchitectureTest {
         found.add(type.getName().replaceAll(".*\\.|\\$.*", ""));
       }
     }
-    assertTrue(found.remove("TextFileDecoder"), "the check no longer detects decoding");
+    assertTrue(found.remove("TextFiles"), "the check no longer detects decoding");
     List.of(zoneFileReaders, machineFileReaders, others).forEach(found::removeAll);
-    assertEquals(Set.of(), found, "use TextFileDecoder for the text files of users");
+    assertEquals(Set.of(), found, "use TextFiles for the text files of users");
   }
 
   private static boolean decodesFiles(JavaClass type) {

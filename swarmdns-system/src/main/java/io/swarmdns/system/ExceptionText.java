@@ -9,6 +9,7 @@ import java.net.UnknownHostException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.UnresolvedAddressException;
+import java.nio.charset.MalformedInputException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
@@ -44,6 +45,7 @@ public final class ExceptionText {
           e.getFile() + ": " + reason(e);
       case UnknownHostException _ when message != null && !message.contains(" ") ->
           message + ": unknown host";
+      case MalformedInputException _ -> "the text has bytes that are invalid in its encoding";
       case NullPointerException _, IndexOutOfBoundsException _, ClassCastException _ ->
           unexpected(failure);
       default -> message != null ? message : withoutMessage(failure);

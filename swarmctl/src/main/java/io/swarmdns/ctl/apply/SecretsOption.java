@@ -4,8 +4,7 @@ import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.DeclaredSecret;
 import io.swarmdns.system.DurableFiles;
 import io.swarmdns.system.StagedFile;
-import io.swarmdns.system.TextFileDecoder;
-import io.swarmdns.system.TextFileDecoder.Comments;
+import io.swarmdns.system.text.TextFiles;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -50,7 +49,7 @@ public final class SecretsOption {
       }
       var file = directory.resolve(name);
       if (Files.isRegularFile(file) && Files.size(file) <= BYTES_MAX) {
-        secret.setValue(TextFileDecoder.read(file, Comments.NONE).strip());
+        secret.setValue(TextFiles.readStrictly(file).strip());
       }
       if (secret.getValue().isEmpty()) {
         throw new IllegalArgumentException(

@@ -23,8 +23,7 @@ import io.swarmdns.proto.Unsaved;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.Plural;
 import io.swarmdns.system.ShellCommand;
-import io.swarmdns.system.TextFileDecoder;
-import io.swarmdns.system.TextFileDecoder.Comments;
+import io.swarmdns.system.text.TextFiles;
 import java.io.IOException;
 import java.lang.reflect.AnnotatedElement;
 import java.nio.charset.StandardCharsets;
@@ -164,7 +163,7 @@ public final class BackupCommand extends CommandGroup {
       } else {
         passphrase = BackupPassphrase.readExisting(session.context());
         identity =
-            IdentityFile.read(TextFileDecoder.read(from, Comments.NONE), passphrase)
+            IdentityFile.read(TextFiles.readStrictly(from), passphrase)
                 .believing(reply.getSigner());
       }
       write(name + ".key", IdentityFile.write(identity, passphrase, random));

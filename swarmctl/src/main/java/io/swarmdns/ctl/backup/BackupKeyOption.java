@@ -5,8 +5,7 @@ import io.swarmdns.backup.keys.IdentityFile;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.ProcessContext;
 import io.swarmdns.system.ExceptionText;
-import io.swarmdns.system.TextFileDecoder;
-import io.swarmdns.system.TextFileDecoder.Comments;
+import io.swarmdns.system.text.TextFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -54,8 +53,7 @@ public final class BackupKeyOption {
 
   /// Reads the key file and decrypts it with its passphrase.
   BackupIdentity read(ProcessContext context) throws IOException {
-    return IdentityFile.read(
-            TextFileDecoder.read(key, Comments.NONE), BackupPassphrase.readExisting(context))
+    return IdentityFile.read(TextFiles.readStrictly(key), BackupPassphrase.readExisting(context))
         .alsoTrusting(signers);
   }
 }

@@ -13,8 +13,7 @@ import io.swarmdns.proto.BackupsRequest;
 import io.swarmdns.proto.RecipientInfo;
 import io.swarmdns.proto.RemoveRecipientRequest;
 import io.swarmdns.system.ExceptionText;
-import io.swarmdns.system.TextFileDecoder;
-import io.swarmdns.system.TextFileDecoder.Comments;
+import io.swarmdns.system.text.TextFiles;
 import java.io.IOException;
 import java.lang.reflect.AnnotatedElement;
 import java.nio.file.Path;
@@ -95,7 +94,7 @@ final class BackupRecipientsCommand extends CommandGroup {
     protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
       String text;
       try {
-        text = TextFileDecoder.read(file, Comments.NONE).strip();
+        text = TextFiles.readStrictly(file).strip();
       } catch (IOException e) {
         throw CommandFailure.failed(
             "cannot read public key file " + file + ": " + ExceptionText.of(e));

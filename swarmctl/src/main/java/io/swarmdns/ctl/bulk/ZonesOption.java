@@ -5,10 +5,10 @@ import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.connect.ZoneListPager;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.DecodedText;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.ListZonesRequest;
-import io.swarmdns.system.TextFileDecoder.Comments;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -136,7 +136,7 @@ public final class ZonesOption {
       var name =
           lines.get(i).replaceAll("[\\h\\uFEFF]", " ").replaceFirst("(^| )[#;].*", "").strip();
       if (NAME.matcher(name).matches()) {
-        zones.add(id(name, view));
+        zones.add(id(DecodedText.require(name, file + ":" + (i + 1)), view));
       } else if (!name.isEmpty()) {
         throw CommandFailure.usage(
             "%s:%d: invalid line '%s'; expected one zone name per line"
@@ -152,6 +152,6 @@ public final class ZonesOption {
       throw CommandFailure.usage(
           "--zones " + file + ": no such file; a pattern must contain * or ? and be quoted");
     }
-    return StandardInput.text(file, Comments.HASH_OR_SEMICOLON);
+    return StandardInput.text(file);
   }
 }

@@ -11,9 +11,8 @@ import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.proto.TlsCertificateQuery;
 import io.swarmdns.proto.TlsCertificateRequest;
 import io.swarmdns.proto.TlsCertificateStatus;
-import io.swarmdns.system.TextFileDecoder;
-import io.swarmdns.system.TextFileDecoder.Comments;
 import io.swarmdns.system.pki.TrustStore;
+import io.swarmdns.system.text.TextFiles;
 import java.io.IOException;
 import java.lang.reflect.AnnotatedElement;
 import java.nio.file.Path;
@@ -178,10 +177,7 @@ public final class CertificateCommand extends CommandGroup {
               .setDirectory(directory)
               .setCaPem(caFile == null ? "" : certificates(caFile))
               .setEabKeyId(bindingId)
-              .setEabKey(
-                  bindingFile == null
-                      ? ""
-                      : TextFileDecoder.read(bindingFile, Comments.NONE).strip())
+              .setEabKey(bindingFile == null ? "" : TextFiles.readStrictly(bindingFile).strip())
               .setAllowPrivate(allowPrivate)
               .build();
       var dropped =

@@ -1,7 +1,6 @@
 package io.swarmdns.ctl.command;
 
-import io.swarmdns.system.TextFileDecoder;
-import io.swarmdns.system.TextFileDecoder.Comments;
+import io.swarmdns.system.text.TextFiles;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -28,10 +27,10 @@ public record StandardInput(Path file) implements AutoCloseable {
   }
 
   /// Reads the text file that an argument names, which may be standard input.
-  public static String text(String argument, Comments comments) throws IOException {
+  public static String text(String argument) throws IOException {
     return argument.equals(ARGUMENT)
-        ? TextFileDecoder.read(System.in, NAME, comments)
-        : TextFileDecoder.read(Path.of(argument), comments);
+        ? TextFiles.read(System.in, NAME)
+        : TextFiles.read(Path.of(argument));
   }
 
   @Override

@@ -3,10 +3,9 @@ package io.swarmdns.ctl.connect;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.ShellCommand;
-import io.swarmdns.system.TextFileDecoder;
-import io.swarmdns.system.TextFileDecoder.Comments;
 import io.swarmdns.system.pki.PemBlocks;
 import io.swarmdns.system.pki.Pkcs10Request;
+import io.swarmdns.system.text.TextFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -64,7 +63,7 @@ public record AdminIdentityFile(
       if (Files.size(path) > BYTES_MAX) {
         throw invalid(path, "is larger than " + BYTES_MAX + " bytes");
       }
-      return parse(path, TextFileDecoder.read(path, Comments.PEM), now);
+      return parse(path, TextFiles.read(path), now);
     } catch (NoSuchFileException e) {
       throw CommandFailure.usage(
           "identity file " + path + " does not exist; create one with: swarmctl admin create");
@@ -168,7 +167,7 @@ public record AdminIdentityFile(
         throw CommandFailure.usage(
             path + " is too large for a key file: the limit is " + BYTES_MAX + " bytes");
       }
-      var blocks = PemBlocks.read(TextFileDecoder.read(path, Comments.PEM));
+      var blocks = PemBlocks.read(TextFiles.read(path));
       if (blocks.size() != 1 || !blocks.getFirst().label().equals(KEY_LABEL)) {
         throw CommandFailure.usage(
             path + " must contain exactly one PEM block, of type PRIVATE KEY");

@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.connect;
 
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.DecodedText;
 import io.swarmdns.system.ExceptionText;
-import io.swarmdns.system.TextFileDecoder;
-import io.swarmdns.system.TextFileDecoder.Comments;
+import io.swarmdns.system.text.TextFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -76,7 +76,7 @@ public final class ClientDefaults {
         throw CommandFailure.usage(
             "configuration file " + file + " is larger than the limit of " + BYTES_MAX + " bytes");
       }
-      return parse(file, TextFileDecoder.read(file, Comments.HASH).lines().toList(), home);
+      return parse(file, TextFiles.read(file).lines().toList(), home);
     } catch (NoSuchFileException e) {
       if (required) {
         throw CommandFailure.usage(
@@ -102,7 +102,7 @@ public final class ClientDefaults {
         throw CommandFailure.usage(origin + ": expected a line of the form key = value");
       }
       Key key = key(strip(line.substring(0, equals)), origin);
-      String value = value(line.substring(equals + 1));
+      String value = DecodedText.require(value(line.substring(equals + 1)), origin);
       if (value.startsWith("~/")) {
         value = home.resolve(value.substring(2)).toString();
       }

@@ -10,8 +10,7 @@ import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.ForeignKeysChange;
 import io.swarmdns.proto.ZoneKeyInfo;
 import io.swarmdns.proto.ZoneRequest;
-import io.swarmdns.system.TextFileDecoder;
-import io.swarmdns.system.TextFileDecoder.Comments;
+import io.swarmdns.system.text.TextFiles;
 import java.io.IOException;
 import java.lang.reflect.AnnotatedElement;
 import java.nio.file.Files;
@@ -224,7 +223,7 @@ public final class DnssecForeignCommand extends CommandGroup {
       try {
         var file = Path.of(key);
         if (Files.exists(file)) {
-          return TextFileDecoder.read(file, Comments.HASH_OR_SEMICOLON);
+          return TextFiles.read(file);
         }
       } catch (InvalidPathException e) {
         return key;

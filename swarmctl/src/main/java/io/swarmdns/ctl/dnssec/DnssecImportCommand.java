@@ -8,8 +8,7 @@ import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.proto.ZoneKeyPair;
-import io.swarmdns.system.TextFileDecoder;
-import io.swarmdns.system.TextFileDecoder.Comments;
+import io.swarmdns.system.text.TextFiles;
 import io.swarmdns.zone.sign.PrivateKeyText;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -109,7 +108,7 @@ final class DnssecImportCommand extends SwarmCommand {
             .addAllParents(parents);
     var unsupported = new ArrayList<Path>();
     for (var file : files) {
-      var text = TextFileDecoder.read(file, Comments.PEM);
+      var text = TextFiles.read(file);
       // The key may be retired. If the zone still publishes it, the cluster rejects the import. If
       // no other key is left, the parser reports the algorithm.
       if (PrivateKeyText.hasUnsupportedAlgorithm(text)

@@ -4,8 +4,7 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.ZoneKeyPair;
 import io.swarmdns.system.ExceptionText;
-import io.swarmdns.system.TextFileDecoder;
-import io.swarmdns.system.TextFileDecoder.Comments;
+import io.swarmdns.system.text.TextFiles;
 import io.swarmdns.zone.offline.KeyRequest;
 import io.swarmdns.zone.offline.KeyRequest.Role;
 import io.swarmdns.zone.sign.DnskeyPublicKey;
@@ -42,9 +41,7 @@ record KskFile(KeyRequest request) {
       throw CommandFailure.refused(
           file + " is a key for " + name.group(1) + ", but the request is for " + request.zone());
     }
-    return key(
-        file.toString(),
-        PrivateKeyParser.read(file.toString(), TextFileDecoder.read(file, Comments.PEM)));
+    return key(file.toString(), PrivateKeyParser.read(file.toString(), TextFiles.read(file)));
   }
 
   /// @param name the key's name in messages

@@ -12,8 +12,7 @@ import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.proto.SignatureRequest;
 import io.swarmdns.proto.SignatureText;
 import io.swarmdns.system.ShellCommand;
-import io.swarmdns.system.TextFileDecoder;
-import io.swarmdns.system.TextFileDecoder.Comments;
+import io.swarmdns.system.text.TextFiles;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.offline.KeyRequest;
 import io.swarmdns.zone.offline.KeyResponse;
@@ -155,7 +154,7 @@ final class OfflineKskCommands {
         throw CommandFailure.usage(
             "specify the KSK with --key FILE, or generate one with --new-key DIRECTORY");
       }
-      var text = TextFileDecoder.read(requestFile, Comments.HASH_OR_SEMICOLON);
+      var text = TextFiles.read(requestFile);
       var request = read(text);
       var zone = RequestText.zone(text);
       var out = RootCommand.of(spec).context().terminal().out();
@@ -244,10 +243,7 @@ final class OfflineKskCommands {
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
       var response =
-          SignatureText.newBuilder()
-              .setOrigin(zone.id())
-              .setText(TextFileDecoder.read(file, Comments.HASH_OR_SEMICOLON))
-              .build();
+          SignatureText.newBuilder().setOrigin(zone.id()).setText(TextFiles.read(file)).build();
       DnssecStatusView.show(
           session, session.cluster().call(admin -> admin.takeSignatures(response)));
       return ExitCode.DONE;

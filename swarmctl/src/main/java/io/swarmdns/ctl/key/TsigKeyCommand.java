@@ -17,7 +17,6 @@ import io.swarmdns.proto.ListKeysRequest;
 import io.swarmdns.proto.PutKeysReply.Outcome;
 import io.swarmdns.proto.PutKeysRequest;
 import io.swarmdns.proto.SharedKeyInfo;
-import io.swarmdns.system.TextFileDecoder.Comments;
 import java.io.IOException;
 import java.lang.reflect.AnnotatedElement;
 import java.util.ArrayList;
@@ -178,7 +177,7 @@ public final class TsigKeyCommand extends CommandGroup {
     }
 
     private TsigKeyFile read() throws IOException {
-      return TsigKeyFile.read(StandardInput.text(file, Comments.NAMED_CONF));
+      return TsigKeyFile.read(StandardInput.text(file));
     }
 
     private String name() {

@@ -3,12 +3,10 @@ package io.swarmdns.ctl.migrate;
 import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.system.ExceptionText;
-import io.swarmdns.system.TextFileDecoder;
-import io.swarmdns.system.TextFileDecoder.Comments;
+import io.swarmdns.system.text.TextFiles;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -34,7 +32,7 @@ public record LegacyConfigFile(String name, Path directory, String text, int dep
     if (file.equals(StandardInput.ARGUMENT)) {
       try (var in = new FileInputStream(FileDescriptor.in)) {
         return new LegacyConfigFile(
-            StandardInput.NAME, Path.of(""), text(in, StandardInput.NAME), 0);
+            StandardInput.NAME, Path.of(""), TextFiles.read(in, StandardInput.NAME), 0);
       } catch (IOException e) {
         throw CommandFailure.failed("cannot read standard input: " + ExceptionText.of(e));
       }
@@ -52,13 +50,9 @@ public record LegacyConfigFile(String name, Path directory, String text, int dep
       return new LegacyConfigFile(
           path.toString(),
           directory == null ? path.toAbsolutePath() : directory,
-          text(in, path.toString()),
+          TextFiles.read(in, path.toString()),
           depth);
     }
-  }
-
-  private static String text(InputStream in, String name) throws IOException {
-    return TextFileDecoder.read(in, name, Comments.NAMED_CONF);
   }
 
   public ConfigLocation at(int line) {

@@ -1,6 +1,7 @@
 package io.swarmdns.ctl.record;
 
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.DecodedText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -116,7 +117,8 @@ record BatchLine(int number, List<Word> words) {
           at = end;
         }
       }
-      words.add(new Word(text.substring(start, at), value.toString(), isInParentheses));
+      var raw = DecodedText.require(text.substring(start, at), "line " + line);
+      words.add(new Word(raw, value.toString(), isInParentheses));
     }
 
     private String readQuoted(char quote) {

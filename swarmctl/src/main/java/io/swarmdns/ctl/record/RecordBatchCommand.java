@@ -15,7 +15,6 @@ import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.Operations;
 import io.swarmdns.proto.ZoneEdit;
-import io.swarmdns.system.TextFileDecoder.Comments;
 import io.swarmdns.zone.input.InvalidInputException;
 import io.swarmdns.zone.input.NameInput;
 import java.io.IOException;
@@ -74,7 +73,7 @@ final class RecordBatchCommand extends SwarmCommand {
 
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
-    var lines = BatchLine.parse(StandardInput.text(file, Comments.HASH_OR_SEMICOLON));
+    var lines = BatchLine.parse(StandardInput.text(file));
     var changeset = edit.changeset(zone.id());
     var operations = new ArrayList<Operation>();
     for (var line : lines) {

@@ -1,13 +1,13 @@
 package io.swarmdns.ctl.view;
 
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.DecodedText;
 import io.swarmdns.ctl.typed.MatchText;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.PutViewRequest;
 import io.swarmdns.proto.View;
 import io.swarmdns.proto.ViewMatch;
-import io.swarmdns.system.TextFileDecoder;
-import io.swarmdns.system.TextFileDecoder.Comments;
+import io.swarmdns.system.text.TextFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -139,12 +139,13 @@ final class ViewDefinitionOptions {
   }
 
   private static List<ViewMatch> read(String file) throws IOException {
-    var lines = TextFileDecoder.read(Path.of(file), Comments.NAMED_CONF).lines().toList();
+    var lines = TextFiles.read(Path.of(file)).lines().toList();
     var matches = new ArrayList<ViewMatch>();
     for (int i = 0; i < lines.size(); i++) {
       var text = lines.get(i).replaceFirst("#.*", "");
       if (!text.isBlank()) {
-        matches.add(MatchText.parse(text, file + ":" + (i + 1)));
+        var location = file + ":" + (i + 1);
+        matches.add(MatchText.parse(DecodedText.require(text, location), location));
       }
     }
     if (matches.isEmpty()) {

@@ -2,7 +2,8 @@ package io.swarmdns.ctl.yaml;
 
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.Declarations;
-import io.swarmdns.system.TextFileDecoder;
+import io.swarmdns.system.text.TextFiles;
+import io.swarmdns.system.text.YamlParser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,9 +88,9 @@ public final class SettingsFiles {
       return YamlOutline.OTHER;
     }
     try (var in = Files.newInputStream(file)) {
-      // Without zero bytes, a file in UTF-32 or unmarked UTF-16 is recognized, and later refused
-      // with the reason.
-      var text = TextFileDecoder.preview(in.readNBytes(YamlReader.BYTES_MAX)).replace("\0", "");
+      // Without zero bytes, a file in unmarked UTF-16 is recognized, and later refused with the
+      // reason.
+      var text = TextFiles.decode(in.readNBytes(YamlParser.BYTES_MAX)).replace("\0", "");
       return YamlOutline.of(withoutJsonTabs(file, text));
     }
   }
@@ -100,7 +101,7 @@ public final class SettingsFiles {
   }
 
   private void add(Path file) throws IOException {
-    if (Files.size(file) > YamlReader.BYTES_MAX) {
+    if (Files.size(file) > YamlParser.BYTES_MAX) {
       throw CommandFailure.refused(file + ": the file is larger than the limit of 8 MiB");
     }
     var reader = new YamlReader(file.toString());

@@ -1,5 +1,6 @@
 package io.swarmdns.ctl.yaml;
 
+import io.swarmdns.system.text.YamlParser;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -45,7 +46,7 @@ public enum YamlOutline {
     var search = new Search(text);
     var settings =
         LoadSettings.builder()
-            .setCodePointLimit(YamlReader.BYTES_MAX)
+            .setCodePointLimit(YamlParser.BYTES_MAX)
             .setBufferSize(text.length() + 1)
             .build();
     try {
@@ -86,7 +87,7 @@ public enum YamlOutline {
       }
       if (event instanceof CollectionEndEvent) {
         depth--;
-      } else if (event instanceof CollectionStartEvent && ++depth > YamlReader.DEPTH_MAX) {
+      } else if (event instanceof CollectionStartEvent && ++depth > YamlParser.DEPTH_MAX) {
         throw new YamlEngineException("the values are nested too deeply");
       }
     }

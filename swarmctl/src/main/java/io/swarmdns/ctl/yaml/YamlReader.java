@@ -11,11 +11,13 @@ import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.PoolSpec;
 import io.swarmdns.proto.TargetSpec;
 import io.swarmdns.system.ExceptionText;
-import io.swarmdns.system.InvalidTextException;
-import io.swarmdns.system.TextFileDecoder;
-import io.swarmdns.system.TextFileDecoder.Comments;
+import io.swarmdns.system.text.TextFiles;
+import io.swarmdns.system.text.YamlParser;
+import io.swarmdns.system.text.YamlParser.Aliases;
+import io.swarmdns.system.text.YamlParser.InvalidYamlException;
 import io.swarmdns.zone.input.InvalidInputException;
 import io.swarmdns.zone.name.Nearest;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,46 +26,21 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.composer.Composer;
-import org.snakeyaml.engine.v2.events.CollectionEndEvent;
-import org.snakeyaml.engine.v2.events.CollectionStartEvent;
-import org.snakeyaml.engine.v2.events.Event;
-import org.snakeyaml.engine.v2.events.NodeEvent;
-import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.exceptions.Mark;
-import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
-import org.snakeyaml.engine.v2.parser.ParserImpl;
-import org.snakeyaml.engine.v2.scanner.StreamReader;
-import org.snakeyaml.engine.v2.schema.FailsafeSchema;
 
 /// Reads one YAML file into a message. Every error names the file and the line.
 public final class YamlReader {
   /// Stands for `state: auto`, which protobuf cannot distinguish from an omitted state.
   public static final int EXPLICIT_AUTO = -1;
 
-  public static final int BYTES_MAX = 8 << 20;
-
-  /// Keeps the parsed file within the heap of `swarmctl`.
-  private static final int NODES_MAX = 400_000;
-
-  static final int DEPTH_MAX = 32;
-
   /// Counts the values that aliases repeat, too.
   private static final int VALUES_MAX = 2_000_000;
-
-  private static final Pattern NO_BREAK_SPACE = Pattern.compile("(?m)^[ -]*+(?:[\\w-]++:)?\\u00a0");
-  private static final String TAG_ADVICE =
-      "put a value that starts with ! or * in quotes, as in \"!10.0.0.0/8\"";
 
   private final String file;
   private final Map<String, List<String>> positions = new HashMap<>();
@@ -82,87 +59,12 @@ public final class YamlReader {
 
   /// @throws CommandFailure if the text is not valid YAML, or has an unknown key or invalid value
   public <B extends Message.Builder> B read(String text, B message) {
-    var settings =
-        LoadSettings.builder()
-            .setCodePointLimit(BYTES_MAX)
-            .setMaxAliasesForCollections(VALUES_MAX)
-            .setSchema(new FailsafeSchema())
-            .setBufferSize(text.length() + 1)
-            .build();
     try {
-      new Composer(settings, new BoundedParser(settings, text))
-          .getSingleNode()
-          .ifPresent(root -> fill(message, root));
-    } catch (MarkedYamlEngineException e) {
-      throw syntaxError(e, text);
-    } catch (YamlEngineException e) {
-      throw CommandFailure.refused(file + ": invalid YAML: " + e.getMessage());
+      YamlParser.parse(text, Aliases.ALLOWED).ifPresent(root -> fill(message, root));
+    } catch (InvalidYamlException e) {
+      throw error(e.mark(), String.valueOf(e.getMessage()));
     }
     return message;
-  }
-
-  private CommandFailure syntaxError(MarkedYamlEngineException e, String text) {
-    // The parser reads a no-break space as text, and can fail several lines later.
-    var spaces = NO_BREAK_SPACE.matcher(text);
-    if (spaces.find()) {
-      return CommandFailure.refused(
-          "%s:%d: invalid YAML: replace the no-break spaces (U+00A0) with ordinary spaces"
-              .formatted(file, text.substring(0, spaces.end()).lines().count()));
-    }
-    var line =
-        text.lines().skip(e.getProblemMark().map(Mark::getLine).orElse(0)).findFirst().orElse("");
-    var advice =
-        line.contains("\t")
-            ? "; replace the tabs with spaces"
-            : line.contains("!") || line.contains("*")
-                ? "; " + TAG_ADVICE
-                : line.matches(".*(\\[.*:|::).*") ? "; put IPv6 addresses in quotes" : "";
-    var context = Objects.requireNonNullElse(e.getContext(), "");
-    return error(
-        e.getProblemMark(),
-        "invalid YAML: " + (context.isEmpty() ? "" : context + ", ") + e.getProblem() + advice);
-  }
-
-  /// Limits the recursion of the composer, and rejects tags, which would swallow a negated network.
-  private final class BoundedParser extends ParserImpl {
-    private int depth;
-    private int nodes;
-
-    BoundedParser(LoadSettings settings, String text) {
-      super(settings, new StreamReader(settings, text));
-    }
-
-    @Override
-    public Event next() {
-      var event = super.next();
-      var tag = Optional.<String>empty();
-      switch (event) {
-        case CollectionStartEvent start -> {
-          depth++;
-          tag = start.getTag();
-        }
-        case CollectionEndEvent _ -> depth--;
-        case ScalarEvent scalar -> tag = scalar.getTag();
-        default -> {}
-      }
-      if (tag.filter(name -> name.startsWith("!")).isPresent()) {
-        throw error(event.getStartMark(), "YAML tags are not supported; " + TAG_ADVICE);
-      }
-      if (event instanceof NodeEvent && ++nodes > NODES_MAX) {
-        throw error(
-            event.getStartMark(),
-            "the file has more than %,d keys and values; divide it into several files"
-                .formatted(NODES_MAX));
-      }
-      requireDepth(depth, event.getStartMark());
-      return event;
-    }
-  }
-
-  private void requireDepth(int depth, Optional<Mark> mark) {
-    if (depth > DEPTH_MAX) {
-      throw error(mark, "the values are nested more than " + DEPTH_MAX + " levels deep");
-    }
   }
 
   private Message fill(Message.Builder message, Node node) {
@@ -276,7 +178,9 @@ public final class YamlReader {
 
   /// A list may contain other lists, so that aliases can be combined.
   private void flatten(Node node, List<Node> items, int depth) {
-    requireDepth(depth, node.getStartMark());
+    if (depth > YamlParser.DEPTH_MAX) {
+      throw error(node, "the lists are nested more than " + YamlParser.DEPTH_MAX + " levels deep");
+    }
     if (++values > VALUES_MAX) {
       throw error(
           node,
@@ -309,11 +213,11 @@ public final class YamlReader {
     }
   }
 
-  /// Reads the text of a YAML file. Invalid bytes are refused like any other syntax error.
+  /// Reads the text of a YAML file. Binary data is refused like a syntax error.
   public static String text(Path file) throws IOException {
     try {
-      return TextFileDecoder.read(file, Comments.HASH);
-    } catch (InvalidTextException e) {
+      return TextFiles.read(file);
+    } catch (CharConversionException e) {
       throw CommandFailure.refused(ExceptionText.of(e));
     }
   }
@@ -324,14 +228,14 @@ public final class YamlReader {
           node, "expected a single value; put a value that contains ': ' or brackets in quotes");
     }
     characters += scalar.getValue().length();
-    if (characters > BYTES_MAX) {
+    if (characters > YamlParser.BYTES_MAX) {
       throw error(node, "the aliases expand the file to more than 8 MiB");
     }
     return scalar.getValue();
   }
 
   private String position(Optional<Mark> mark) {
-    return file + ":" + mark.map(at -> at.getLine() + 1).orElse(0);
+    return file + mark.map(at -> ":" + (at.getLine() + 1)).orElse("");
   }
 
   private CommandFailure error(Node node, String problem) {
@@ -339,6 +243,6 @@ public final class YamlReader {
   }
 
   private CommandFailure error(Optional<Mark> mark, String problem) {
-    return CommandFailure.refused(position(mark) + ": " + problem);
+    return CommandFailure.refused(position(mark) + ": " + problem.replace("\u00a0", "<U+00A0>"));
   }
 }

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.google.protobuf.ByteString;
 import io.swarmdns.proto.SharedKeyInfo;
-import io.swarmdns.system.TextFileDecoder;
+import io.swarmdns.system.text.TextFiles;
 import io.swarmdns.testkit.cost.LinearCost;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -54,8 +54,8 @@ final class TsigKeyFileFuzzTest {
   @MethodSource({"files", "largeFiles"})
   @FuzzTest
   void anyBytesAreReadOrReported(byte[] bytes) {
-    LinearCost.TEXT.check(bytes, () -> TsigKeyFile.read(TextFileDecoder.preview(bytes)));
-    var file = TsigKeyFile.read(TextFileDecoder.preview(bytes));
+    LinearCost.TEXT.check(bytes, () -> TsigKeyFile.read(TextFiles.decode(bytes)));
+    var file = TsigKeyFile.read(TextFiles.decode(bytes));
     for (var fault : file.errors()) {
       assertTrue(fault.line() > 0 && fault.line() <= bytes.length + 1);
       assertFalse(fault.message().isEmpty());

@@ -3,7 +3,7 @@ package io.swarmdns.ctl.key;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.system.TextFileDecoder;
+import io.swarmdns.system.text.TextFiles;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -15,7 +15,7 @@ class TsigKeyFileTest {
   private static final String SECRET = "btuy7UkvHVedk8PHxsMjIf89pPZzFi8HZ50HKHr9Zjw=";
 
   private static TsigKeyFile read(String text) {
-    return TsigKeyFile.read(TextFileDecoder.preview(text.getBytes(StandardCharsets.UTF_8)));
+    return TsigKeyFile.read(TextFiles.decode(text.getBytes(StandardCharsets.UTF_8)));
   }
 
   private static List<String> keys(TsigKeyFile file) {
@@ -173,7 +173,7 @@ class TsigKeyFileTest {
   }
 
   private static TsigKeyFile readEncoded(String text, Charset charset) {
-    return TsigKeyFile.read(TextFileDecoder.preview(("\ufeff" + text).getBytes(charset)));
+    return TsigKeyFile.read(TextFiles.decode(("\ufeff" + text).getBytes(charset)));
   }
 
   private static String bind(String name, String secret) {

@@ -1,7 +1,7 @@
 package io.swarmdns.peer.enrolment;
 
 import io.swarmdns.proto.Role;
-import io.swarmdns.system.TextFileDecoder;
+import io.swarmdns.system.text.TextFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,7 +92,7 @@ public record BootstrapPlan(
   /// Returns 0 if the file contains anything but a number.
   private static int readNumber(Path file) throws IOException {
     try (var in = Files.newInputStream(file)) {
-      var text = TextFileDecoder.preview(in.readNBytes(SIZE_FILE_BYTES_MAX)).strip();
+      var text = TextFiles.decode(in.readNBytes(SIZE_FILE_BYTES_MAX)).strip();
       return text.matches("[0-9]{1,3}") ? Integer.parseInt(text) : 0;
     }
   }

@@ -8,11 +8,8 @@ import io.swarmdns.peer.identity.ClusterId;
 import io.swarmdns.server.daemon.DataDirectory;
 import io.swarmdns.server.daemon.LocalHostAddress;
 import io.swarmdns.server.daemon.ServerVersion;
-import io.swarmdns.system.TextFileDecoder;
-import io.swarmdns.system.TextFileDecoder.Comments;
+import io.swarmdns.system.text.TextFiles;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Arrays;
@@ -49,7 +46,6 @@ import picocli.CommandLine.Spec;
       "  ssh ns1 swarmctl token create --node ns2 -o json | jq -r .token | swarmdnsd join --name ns2"
     })
 public final class JoinCommand implements Callable<Integer> {
-  private static final int TOKEN_FILE_BYTES_MAX = 64 * 1024;
   private static final String STANDARD_INPUT = "-";
 
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -126,22 +122,16 @@ public final class JoinCommand implements Callable<Integer> {
 
   private String token() throws IOException {
     if (tokenFile != null) {
-      try (var in = Files.newInputStream(tokenFile)) {
-        return text(in, tokenFile.toString());
-      }
+      return TextFiles.readStrictly(tokenFile);
     }
     if (token != null && !token.equals(STANDARD_INPUT)) {
       return token;
     }
     var terminal = Optional.ofNullable(System.console()).filter(java.io.Console::isTerminal);
     if (terminal.isEmpty()) {
-      return text(System.in, "standard input");
+      return TextFiles.read(System.in, "standard input");
     }
     char[] typed = terminal.get().readPassword("join token (from swarmctl token create): ");
     return typed == null ? "" : new String(typed);
-  }
-
-  private static String text(InputStream in, String name) throws IOException {
-    return TextFileDecoder.decode(in.readNBytes(TOKEN_FILE_BYTES_MAX), name, Comments.NONE);
   }
 }

@@ -26,8 +26,7 @@ import io.swarmdns.server.daemon.ServerVersion;
 import io.swarmdns.server.log.Logging;
 import io.swarmdns.system.DurableFiles;
 import io.swarmdns.system.Plural;
-import io.swarmdns.system.TextFileDecoder;
-import io.swarmdns.system.TextFileDecoder.Comments;
+import io.swarmdns.system.text.TextFiles;
 import java.io.Console;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -220,8 +219,7 @@ public final class RestoreCommand implements Callable<Integer> {
 
   private SavedClusters.Cluster findBackups() throws IOException {
     var identity =
-        IdentityFile.read(TextFileDecoder.read(key, Comments.NONE), passphrase())
-            .alsoTrusting(signers);
+        IdentityFile.read(TextFiles.readStrictly(key), passphrase()).alsoTrusting(signers);
     var found = SavedClusters.in(from, identity);
     var out = spec.commandLine().getOut();
     if (!found.hasTrusted()) {

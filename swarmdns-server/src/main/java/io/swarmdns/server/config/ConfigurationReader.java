@@ -252,10 +252,10 @@ final class ConfigurationReader {
     return label + node.getStartMark().map(YamlFile::lineAndColumn).orElse("");
   }
 
-  /// Prepares input text for a one-line message: replaces control characters and truncates long
+  /// Prepares input text for a one-line message: replaces invisible characters and truncates long
   /// text.
   private static String printable(String text) {
-    String printable = text.replaceAll("\\p{Cntrl}", "?");
+    String printable = text.replaceAll("\\p{Cntrl}", "?").replace("\u00a0", "<U+00A0>");
     return printable.length() <= SHOWN_MAX ? printable : printable.substring(0, SHOWN_MAX) + "…";
   }
 

@@ -11,9 +11,8 @@ import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.config.DnstapSection;
 import io.swarmdns.server.geo.GeoCache;
 import io.swarmdns.system.TaskMonitor;
-import io.swarmdns.system.TextFileDecoder;
-import io.swarmdns.system.TextFileDecoder.Comments;
 import io.swarmdns.system.pki.TrustStore;
+import io.swarmdns.system.text.TextFiles;
 import io.swarmdns.transport.Frontends;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -80,10 +79,7 @@ public final class ConfigFileChecks {
         .openId()
         .clientSecretFile()
         .ifPresent(file ->
-            check(
-                "openid.client-secret-file",
-                problems,
-                () -> TextFileDecoder.read(file, Comments.NONE)));
+            check("openid.client-secret-file", problems, () -> TextFiles.readStrictly(file)));
     checkCaFile("openid.ca-file", problems, configuration.openId().caFile());
     for (var vault : configuration.backup().vaults()) {
       if (vault instanceof VaultPlace.Bucket bucket) {

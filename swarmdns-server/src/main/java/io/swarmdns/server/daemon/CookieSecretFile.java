@@ -1,7 +1,6 @@
 package io.swarmdns.server.daemon;
 
-import io.swarmdns.system.TextFileDecoder;
-import io.swarmdns.system.TextFileDecoder.Comments;
+import io.swarmdns.system.text.TextFiles;
 import io.swarmdns.zone.cookie.CookieSecrets;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +25,7 @@ final class CookieSecretFile {
     }
     List<byte[]> secrets = new ArrayList<>();
     int number = 0;
-    for (String line : TextFileDecoder.read(file, Comments.HASH).lines().toList()) {
+    for (String line : TextFiles.read(file).lines().toList()) {
       number++;
       String text = line.strip();
       if (text.isEmpty() || text.startsWith("#")) {

@@ -138,7 +138,7 @@ class ConfigurationTest {
           answers: {udp-size-max: 0KiB}        | 1:25: 'answers.udp-size-max': '0KiB' is not between 512 and 4KiB
           listen: {addresses: []}              | 1:21: 'listen.addresses' must have from 1 to 64 values, but has 0
           listen: {addresses: ["::1", "::1"]}  | 1:22: 'listen.addresses' lists the same value twice
-          listen: {addresses: [::1]}           | 1:22: invalid YAML: expected the node content, but found ':'; indent with spaces, and put "quotes"
+          listen: {addresses: [::1]}           | 1:22: invalid YAML: while parsing a flow node, expected the node content, but found ':'; put IPv6 addresses in quotes
           listen: {addresses: [ns1.test]}      | 1:22: 'listen.addresses': 'ns1.test' is not an IP address
           listen: {addresses: [127.0.0.1:99999]} | 1:22: 'listen.addresses': '127.0.0.1:99999' has a port above 65535
           listen: {addresses: [[127.0.0.1]]}   | 1:22: a list element must be a single value

@@ -33,14 +33,15 @@ class YamlFileTest {
   @Test
   void tagsThatNameClassesAreRefused() {
     assertEquals(
-        "f.yaml:1:4: YAML tags are not supported; remove the !tag",
+        "f.yaml:1:4: YAML tags are not supported; put a value that starts with ! or * in quotes, as in \"!10.0.0.0/8\"",
         failure("a: !!javax.script.ScriptEngineManager [x]\n"));
   }
 
   @Test
   void deepNestingIsRejectedBeforeTheStackOverflows() {
     assertEquals(
-        "f.yaml:1:9: the YAML is nested more than 8 levels deep", failure("[".repeat(100_000)));
+        "f.yaml:1:33: the values are nested more than 32 levels deep",
+        failure("[".repeat(100_000)));
   }
 
   @Test
@@ -59,7 +60,7 @@ class YamlFileTest {
   void aFileThatIsNotTextIsRefused() throws IOException {
     var file = Files.write(directory.resolve("binary"), new byte[] {(byte) 0xff});
     var e = assertThrows(ConfigurationException.class, () -> YamlFile.read(file));
-    assertTrue(e.text().contains("binary:1: the line is not valid UTF-8"), e.text());
+    assertTrue(e.text().contains("binary:1:1: the text is not valid UTF-8"), e.text());
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.swarmdns.system.pki;
 
+import io.swarmdns.system.text.TextFiles;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -25,6 +26,9 @@ public final class PemBlocks {
     var blocks = new ArrayList<Block>();
     var matcher = BLOCK.matcher(text);
     while (matcher.find()) {
+      if (TextFiles.hasInvalidBytes(matcher.group())) {
+        throw new IllegalArgumentException("a block " + TextFiles.INVALID_BYTES);
+      }
       byte[] bytes = Base64.getDecoder().decode(matcher.group(2).replaceAll("\\s", ""));
       blocks.add(new Block(matcher.group(1), bytes));
     }

@@ -1,8 +1,7 @@
 package io.swarmdns.system.pki;
 
 import io.swarmdns.system.ExceptionText;
-import io.swarmdns.system.TextFileDecoder;
-import io.swarmdns.system.TextFileDecoder.Comments;
+import io.swarmdns.system.text.TextFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -177,7 +176,7 @@ public final class TrustStore implements X509TrustManager {
       throw new IOException(file + " is a directory; expected a file with CA certificates");
     }
     try {
-      return PemBlocks.read(TextFileDecoder.read(file, Comments.PEM)).stream()
+      return PemBlocks.read(TextFiles.read(file)).stream()
           .filter(block -> block.label().equals("CERTIFICATE"))
           .toList();
     } catch (IllegalArgumentException e) {

@@ -1,7 +1,6 @@
 package io.swarmdns.transport.tls;
 
-import io.swarmdns.system.TextFileDecoder;
-import io.swarmdns.system.TextFileDecoder.Comments;
+import io.swarmdns.system.text.TextFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.Reader;
@@ -51,7 +50,7 @@ final class PemIdentity {
 
   private static List<X509Certificate> certificates(Path file) throws IOException {
     byte[] bytes = Files.readAllBytes(file);
-    String text = TextFileDecoder.preview(bytes);
+    String text = TextFiles.decode(bytes);
     boolean isPem = text.contains("-----BEGIN "); // DER is also accepted.
     try (var in = new ByteArrayInputStream(isPem ? text.getBytes(StandardCharsets.UTF_8) : bytes)) {
       var certificates = CertificateFactory.getInstance("X.509").generateCertificates(in);
@@ -65,7 +64,7 @@ final class PemIdentity {
   }
 
   private static PrivateKey privateKey(Path file) throws IOException {
-    try (Reader text = new StringReader(TextFileDecoder.read(file, Comments.PEM));
+    try (Reader text = new StringReader(TextFiles.read(file));
         PEMParser parser = new PEMParser(text)) {
       JcaPEMKeyConverter converter = new JcaPEMKeyConverter();
       for (Object block = parser.readObject(); block != null; block = parser.readObject()) {

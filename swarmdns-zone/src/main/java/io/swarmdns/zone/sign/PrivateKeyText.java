@@ -1,6 +1,7 @@
 package io.swarmdns.zone.sign;
 
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.text.TextFiles;
 import java.math.BigInteger;
 import java.security.AlgorithmParameters;
 import java.security.GeneralSecurityException;
@@ -73,6 +74,10 @@ public final class PrivateKeyText {
   }
 
   private static byte[] decoded(String name, String text) {
+    // The MIME decoder would skip invalid bytes, and return another key.
+    if (TextFiles.hasInvalidBytes(text)) {
+      throw new IllegalArgumentException(name + ": the private key " + TextFiles.INVALID_BYTES);
+    }
     try {
       return Base64.getMimeDecoder().decode(text.strip());
     } catch (IllegalArgumentException e) {

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.text;
 
-import io.swarmdns.system.ByteOrderMark;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -125,7 +124,9 @@ final class ZoneFileBuffer implements Closeable {
 
   /// Detects UTF-16 from a byte order mark, or from zero bytes at alternating positions.
   private boolean isUtf16() {
-    return ByteOrderMark.isUtf16(buffer, limit)
+    int mark = limit < 2 ? 0 : ByteBuffer.wrap(buffer).getChar();
+    return mark == 0xfeff
+        || mark == 0xfffe
         || limit >= 4
             && (buffer[0] == 0) != (buffer[1] == 0)
             && (buffer[0] == 0) == (buffer[2] == 0)

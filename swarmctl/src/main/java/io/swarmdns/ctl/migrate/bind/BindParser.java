@@ -2,6 +2,7 @@ package io.swarmdns.ctl.migrate.bind;
 
 import io.swarmdns.ctl.migrate.ConfigLocation;
 import io.swarmdns.ctl.migrate.LegacyConfigFile;
+import io.swarmdns.ctl.outcome.DecodedText;
 import io.swarmdns.ctl.syntax.BindLexer;
 import io.swarmdns.ctl.syntax.ConfigToken;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ final class BindParser {
           throw file.at(error.line()).failure(error.message());
         });
     tokens = read.all();
+    tokens.forEach(token -> DecodedText.require(token.text(), file.at(token.line())));
   }
 
   static List<BindStatement> of(LegacyConfigFile file) {

@@ -4,6 +4,7 @@ import io.swarmdns.ctl.migrate.ConfigLocation;
 import io.swarmdns.ctl.migrate.LegacyConfigFile;
 import io.swarmdns.ctl.migrate.LegacyConfigLine;
 import io.swarmdns.ctl.migrate.LegacyConfigSection;
+import io.swarmdns.ctl.outcome.DecodedText;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,7 +57,7 @@ final class KnotParser {
     var lines = file.text().split("\n", -1);
     for (int i = 0; i < lines.length; i++) {
       var place = file.at(i + 1);
-      var text = withoutComment(lines[i]);
+      var text = DecodedText.require(withoutComment(lines[i]), place);
       if (text.isBlank() || text.equals("---")) {
         continue;
       }

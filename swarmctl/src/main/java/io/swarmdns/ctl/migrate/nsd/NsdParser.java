@@ -4,6 +4,7 @@ import io.swarmdns.ctl.migrate.ConfigLocation;
 import io.swarmdns.ctl.migrate.LegacyConfigFile;
 import io.swarmdns.ctl.migrate.LegacyConfigLine;
 import io.swarmdns.ctl.migrate.LegacyConfigSection;
+import io.swarmdns.ctl.outcome.DecodedText;
 import io.swarmdns.ctl.syntax.NsdLexer;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +48,7 @@ final class NsdParser {
   private void read(LegacyConfigFile file) {
     for (var token : NsdLexer.tokens(file.text())) {
       var place = file.at(token.line());
+      DecodedText.require(token.text(), place);
       if (token.isQuoted()) {
         value(file, place, token.text());
       } else if (token.text().startsWith("\"")) {

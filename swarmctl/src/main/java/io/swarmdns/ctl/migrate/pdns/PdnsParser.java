@@ -8,6 +8,7 @@ import io.swarmdns.ctl.migrate.LegacyConfigSection;
 import io.swarmdns.ctl.migrate.LegacyTsigKey;
 import io.swarmdns.ctl.migrate.UnsupportedSetting;
 import io.swarmdns.ctl.migrate.UnsupportedSetting.Effect;
+import io.swarmdns.ctl.outcome.DecodedText;
 import java.io.File;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -80,7 +81,7 @@ record PdnsParser(
       var place = file.at(i + 1);
       var metadata = METADATA.matcher(lines[i]);
       if (!zones.isEmpty() && file.depth() == 0 && metadata.matches()) {
-        add(place, metadata.group(1), List.of(metadata.group(2)));
+        add(place, metadata.group(1), List.of(DecodedText.require(metadata.group(2), place)));
         continue;
       }
       // PowerDNS joins lines before it removes comments, so a comment can be continued too.
@@ -91,7 +92,7 @@ record PdnsParser(
       }
       text = COMMENT.matcher(text).replaceFirst("$1").strip();
       if (!text.isEmpty()) {
-        read(file, place, text);
+        read(file, place, DecodedText.require(text, place));
       }
     }
   }

@@ -16,9 +16,8 @@ import io.swarmdns.admin.http.JsonFields;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.HttpDeadline;
-import io.swarmdns.system.TextFileDecoder;
-import io.swarmdns.system.TextFileDecoder.Comments;
 import io.swarmdns.system.pki.TrustStore;
+import io.swarmdns.system.text.TextFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -189,9 +188,7 @@ public final class OpenIdClient implements AutoCloseable {
   private String basicAuth(Path secret) {
     try {
       var both =
-          encoded(options.clientId())
-              + ":"
-              + encoded(TextFileDecoder.read(secret, Comments.NONE).strip());
+          encoded(options.clientId()) + ":" + encoded(TextFiles.readStrictly(secret).strip());
       return "Basic " + Base64.getEncoder().encodeToString(both.getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read openid.client-secret-file", e);

@@ -1,10 +1,9 @@
 package io.swarmdns.authority.dnssec.hsm;
 
 import io.swarmdns.system.ExceptionText;
-import io.swarmdns.system.TextFileDecoder;
-import io.swarmdns.system.TextFileDecoder.Comments;
 import io.swarmdns.system.pkcs11.Pkcs11;
 import io.swarmdns.system.pkcs11.Pkcs11Exception;
+import io.swarmdns.system.text.TextFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -201,9 +200,7 @@ final class HsmClient {
 
   private static byte[] pin(HsmOptions config) {
     try {
-      return TextFileDecoder.read(config.pinFile(), Comments.NONE)
-          .strip()
-          .getBytes(StandardCharsets.UTF_8);
+      return TextFiles.readStrictly(config.pinFile()).strip().getBytes(StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new HsmException(
           "cannot read the HSM PIN from " + config.pinFile() + ": " + ExceptionText.of(e));
