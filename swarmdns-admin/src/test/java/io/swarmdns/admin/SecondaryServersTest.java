@@ -365,9 +365,7 @@ class SecondaryServersTest {
     assertFails(Status.Code.INVALID_ARGUMENT, "an IP address", () -> add("ns1.example.org", ""));
     assertFails(Status.Code.INVALID_ARGUMENT, "an IP address", () -> add("300.0.2.53", ""));
     assertFails(
-        Status.Code.INVALID_ARGUMENT,
-        "the port must be between",
-        () -> add("192.0.2.53:70000", ""));
+        Status.Code.INVALID_ARGUMENT, "port up to 65535", () -> add("192.0.2.53:70000", ""));
     assertFails(
         Status.Code.INVALID_ARGUMENT,
         "cannot be used as a server address",

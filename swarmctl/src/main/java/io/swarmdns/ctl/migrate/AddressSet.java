@@ -1,12 +1,12 @@
 package io.swarmdns.ctl.migrate;
 
+import com.google.common.collect.ImmutableRangeSet;
+import com.google.common.collect.Range;
+import com.google.common.net.InetAddresses;
 import io.swarmdns.zone.text.Prefix;
 import java.math.BigInteger;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collector;
@@ -14,30 +14,20 @@ import java.util.stream.Collectors;
 
 /// An immutable set of IP addresses, stored as ranges of integers. IPv6 addresses are numbered from
 /// 0, and IPv4 addresses from 2^128.
-public final class AddressSet {
+///
+/// @param ranges each includes its lower end and excludes its upper end, so that neighbours merge
+public record AddressSet(ImmutableRangeSet<BigInteger> ranges) {
   private static final BigInteger IPV4 = BigInteger.ONE.shiftLeft(128);
   private static final BigInteger END = IPV4.add(BigInteger.ONE.shiftLeft(32));
 
-  public static final AddressSet NONE = new AddressSet(List.of());
-  public static final AddressSet ALL = new AddressSet(List.of(new Range(BigInteger.ZERO, END)));
+  public static final AddressSet NONE = new AddressSet(ImmutableRangeSet.of());
+  public static final AddressSet ALL = of(BigInteger.ZERO, END);
 
   /// Collects the [#union] of a stream; empty if the stream is empty.
   public static final Collector<AddressSet, ?, Optional<AddressSet>> UNION =
       Collectors.collectingAndThen(
           Collectors.toList(),
           sets -> sets.isEmpty() ? Optional.empty() : Optional.of(union(sets)));
-
-  /// A range of addresses, as integers.
-  ///
-  /// @param end the exclusive upper bound
-  private record Range(BigInteger begin, BigInteger end) {}
-
-  /// The ranges in ascending order. They neither overlap nor touch.
-  private final List<Range> ranges;
-
-  private AddressSet(List<Range> ranges) {
-    this.ranges = ranges;
-  }
 
   /// Parses a network such as `192.0.2.0/24`, or a single address. Bits beyond the prefix length
   /// are ignored.
@@ -69,11 +59,11 @@ public final class AddressSet {
   }
 
   private static AddressSet of(BigInteger begin, BigInteger end) {
-    return new AddressSet(List.of(new Range(begin, end)));
+    return new AddressSet(ImmutableRangeSet.of(Range.closedOpen(begin, end)));
   }
 
   private static BigInteger number(InetAddress address) {
-    var number = new BigInteger(1, address.getAddress());
+    var number = InetAddresses.toBigInteger(address);
     return address.getAddress().length == 4 ? number.add(IPV4) : number;
   }
 
@@ -82,48 +72,21 @@ public final class AddressSet {
   }
 
   public AddressSet or(AddressSet other) {
-    return union(List.of(this, other));
+    return new AddressSet(ranges.union(other.ranges));
   }
 
-  /// Unlike repeated calls of [#or], sorts the ranges only once.
+  /// Unlike repeated calls of [#or], copies the ranges only once.
   public static AddressSet union(List<AddressSet> sets) {
-    var all = new ArrayList<Range>();
-    sets.forEach(set -> all.addAll(set.ranges));
-    all.sort(Comparator.comparing(Range::begin));
-    var joined = new ArrayList<Range>();
-    for (var range : all) {
-      if (!joined.isEmpty() && joined.getLast().end.compareTo(range.begin) >= 0) {
-        var last = joined.removeLast();
-        joined.add(new Range(last.begin, last.end.max(range.end)));
-      } else {
-        joined.add(range);
-      }
-    }
-    return new AddressSet(joined);
-  }
-
-  /// Returns all IPv4 and IPv6 addresses that are not in this set.
-  private AddressSet complement() {
-    var gaps = new ArrayList<Range>();
-    var at = BigInteger.ZERO;
-    for (var range : ranges) {
-      if (range.begin.compareTo(at) > 0) {
-        gaps.add(new Range(at, range.begin));
-      }
-      at = range.end;
-    }
-    if (at.compareTo(END) < 0) {
-      gaps.add(new Range(at, END));
-    }
-    return new AddressSet(gaps);
+    var all = sets.stream().flatMap(set -> set.ranges.asRanges().stream()).toList();
+    return new AddressSet(ImmutableRangeSet.unionOf(all));
   }
 
   public AddressSet and(AddressSet other) {
-    return complement().or(other.complement()).complement();
+    return new AddressSet(ranges.intersection(other.ranges));
   }
 
   public AddressSet minus(AddressSet other) {
-    return complement().or(other).complement();
+    return new AddressSet(ranges.difference(other.ranges));
   }
 
   public boolean isEmpty() {
@@ -131,46 +94,30 @@ public final class AddressSet {
   }
 
   public boolean isWithin(AddressSet other) {
-    return minus(other).isEmpty();
+    return other.ranges.enclosesAll(ranges);
   }
 
   /// Returns the shortest list of CIDR networks, such as `192.0.2.0/24`, that covers exactly this
   /// set.
   public List<String> networks() {
     var networks = new ArrayList<String>();
-    for (var range : ranges) {
-      for (var at = range.begin; at.compareTo(range.end) < 0; ) {
+    for (var range : ranges.asRanges()) {
+      for (var at = range.lowerEndpoint(); range.contains(at); ) {
         int bits = isIpv4(at) ? 32 : 128;
         // Choose the largest network that is aligned at this address and fits into the range.
         int aligned = at.signum() == 0 ? bits : Math.min(bits, at.getLowestSetBit());
-        int size = Math.min(aligned, range.end.subtract(at).bitLength() - 1);
-        networks.add(new Prefix(address(at, bits), bits - size).toString());
+        int size = Math.min(aligned, range.upperEndpoint().subtract(at).bitLength() - 1);
+        networks.add(new Prefix(address(at), bits - size).toString());
         at = at.add(BigInteger.ONE.shiftLeft(size));
       }
     }
     return networks;
   }
 
-  private static InetAddress address(BigInteger number, int bits) {
-    byte[] digits = (bits == 32 ? number.subtract(IPV4) : number).toByteArray();
-    byte[] bytes = new byte[bits / 8];
-    int count = Math.min(digits.length, bytes.length);
-    System.arraycopy(digits, digits.length - count, bytes, bytes.length - count, count);
-    try {
-      return InetAddress.getByAddress(bytes);
-    } catch (UnknownHostException e) {
-      throw new AssertionError(Arrays.toString(bytes), e);
-    }
-  }
-
-  @Override
-  public boolean equals(Object other) {
-    return other instanceof AddressSet set && set.ranges.equals(ranges);
-  }
-
-  @Override
-  public int hashCode() {
-    return ranges.hashCode();
+  private static InetAddress address(BigInteger number) {
+    return isIpv4(number)
+        ? InetAddresses.fromIPv4BigInteger(number.subtract(IPV4))
+        : InetAddresses.fromIPv6BigInteger(number);
   }
 
   @Override

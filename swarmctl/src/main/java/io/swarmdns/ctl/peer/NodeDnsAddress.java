@@ -1,5 +1,6 @@
 package io.swarmdns.ctl.peer;
 
+import com.google.common.net.HostAndPort;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.NodeStatus;
 import io.swarmdns.proto.Role;
@@ -31,11 +32,10 @@ public record NodeDnsAddress(String ip, int port) {
   /// Parses a listen address. A wildcard address is replaced by the host that the node uses for
   /// cluster traffic.
   private static NodeDnsAddress parse(String text, NodeMetadata node) {
-    int colon = text.lastIndexOf(':');
-    var ip = text.substring(0, colon).replaceAll("[\\[\\]]", "");
-    boolean isWildcard = InetAddress.ofLiteral(ip).isAnyLocalAddress();
+    var address = HostAndPort.fromString(text);
+    boolean isWildcard = InetAddress.ofLiteral(address.getHost()).isAnyLocalAddress();
     return new NodeDnsAddress(
-        isWildcard ? node.getSwarmHost() : ip, Integer.parseInt(text.substring(colon + 1)));
+        isWildcard ? node.getSwarmHost() : address.getHost(), address.getPort());
   }
 
   private boolean isLoopback() {

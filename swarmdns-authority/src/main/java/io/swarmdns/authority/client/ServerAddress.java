@@ -1,10 +1,11 @@
 package io.swarmdns.authority.client;
 
+import io.swarmdns.system.text.HostAndPortParser;
 import io.swarmdns.zone.text.AddressText;
+import io.swarmdns.zone.text.Prefix;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.regex.Pattern;
 
 /// The IP address and port of a DNS server, written as `192.0.2.53:53` or `[2001:db8::53]:53` in
 /// commands and settings.
@@ -12,11 +13,6 @@ public record ServerAddress(InetAddress ip, int port) {
   public static final int DNS_PORT = 53;
 
   private static final int PORT_MAX = 65_535;
-  private static final Pattern IPV4 =
-      Pattern.compile("(\\d{1,3}(?:\\.\\d{1,3}){3})(?::(\\d{1,5}))?");
-  private static final Pattern IPV6 = Pattern.compile("([0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*)");
-  private static final Pattern IPV6_AND_PORT =
-      Pattern.compile("\\[([0-9A-Fa-f:.]+)](?::(\\d{1,5}))?");
 
   /// The default port for DNS over TLS (RFC 7858).
   public static final int TLS_PORT = 853;
@@ -30,20 +26,17 @@ public record ServerAddress(InetAddress ip, int port) {
 
   /// @param defaultPort the port to use if the text has none
   public static ServerAddress parse(String text, int defaultPort) {
-    for (var form : new Pattern[] {IPV4, IPV6, IPV6_AND_PORT}) {
-      var parts = form.matcher(text);
-      if (parts.matches()) {
-        var port = parts.groupCount() < 2 ? null : parts.group(2);
-        return new ServerAddress(
-            ip(parts.group(1)), port == null ? defaultPort : Integer.parseInt(port));
-      }
-    }
-    throw notAnAddress();
+    var address = HostAndPortParser.parse(text).orElseThrow(ServerAddress::notAnAddress);
+    return new ServerAddress(ip(address.getHost()), address.getPortOrDefault(defaultPort));
   }
 
   private static InetAddress ip(String text) {
+    // The scope of an IPv6 address names an interface of one node.
+    if (text.contains("%")) {
+      throw notAnAddress();
+    }
     try {
-      return InetAddress.ofLiteral(text);
+      return Prefix.address(text);
     } catch (IllegalArgumentException e) {
       throw notAnAddress();
     }
@@ -51,7 +44,7 @@ public record ServerAddress(InetAddress ip, int port) {
 
   private static IllegalArgumentException notAnAddress() {
     return new IllegalArgumentException(
-        "expected an IP address with an optional port, such as"
+        "expected an IP address with an optional port up to 65535, such as"
             + " 192.0.2.53, 192.0.2.53:5353 or [2001:db8::53]:53");
   }
 

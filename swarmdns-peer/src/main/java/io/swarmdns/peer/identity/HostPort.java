@@ -1,7 +1,7 @@
 package io.swarmdns.peer.identity;
 
+import io.swarmdns.system.text.HostAndPortParser;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// A node's network address, written as `host:port` or `[IPv6 address]:port`. This class never
@@ -10,10 +10,7 @@ import java.util.regex.Pattern;
 /// @param host a host name or an IP address (IPv6 without brackets); at most 253 characters
 /// @param port 1 to 65535
 public record HostPort(String host, int port) {
-  private static final int TEXT_MAX = 253 + 8;
   private static final Pattern HOST = Pattern.compile("[A-Za-z0-9._-]{1,253}|[0-9A-Fa-f:.]{2,45}");
-  private static final Pattern TEXT =
-      Pattern.compile("(?:\\[([0-9A-Fa-f:.]{2,45})]|([A-Za-z0-9._-]{1,253})):([0-9]{1,5})");
 
   public HostPort {
     if (!HOST.matcher(host).matches() || port < 1 || port > 65535) {
@@ -24,16 +21,9 @@ public record HostPort(String host, int port) {
 
   /// Parses `host:port` or `[IPv6 address]:port`. Returns empty if the text is invalid.
   public static Optional<HostPort> parse(String text) {
-    if (text.length() > TEXT_MAX) {
-      return Optional.empty();
-    }
-    Matcher matcher = TEXT.matcher(text);
-    if (!matcher.matches()) {
-      return Optional.empty();
-    }
-    int port = Integer.parseInt(matcher.group(3));
-    String host = matcher.group(1) != null ? matcher.group(1) : matcher.group(2);
-    return port < 1 || port > 65535 ? Optional.empty() : Optional.of(new HostPort(host, port));
+    return HostAndPortParser.parse(text)
+        .filter(it -> it.getPortOrDefault(0) > 0 && HOST.matcher(it.getHost()).matches())
+        .map(it -> new HostPort(it.getHost(), it.getPort()));
   }
 
   @Override

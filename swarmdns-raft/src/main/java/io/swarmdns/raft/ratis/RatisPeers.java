@@ -1,8 +1,10 @@
 package io.swarmdns.raft.ratis;
 
+import com.google.common.net.HostAndPort;
 import io.swarmdns.raft.log.FollowerProgress;
 import io.swarmdns.raft.log.LogMember;
 import io.swarmdns.raft.log.LogMember.Vote;
+import io.swarmdns.system.text.HostAndPortParser;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
@@ -90,15 +92,11 @@ final class RatisPeers {
   }
 
   private static LogMember member(String id, String address, Vote vote) {
-    int colon = address.lastIndexOf(':');
-    if (colon < 1) {
+    var parts = HostAndPortParser.parse(address).filter(HostAndPort::hasPort);
+    if (parts.isEmpty()) {
       throw new IllegalArgumentException("member " + id + " has an invalid address: " + address);
     }
-    String host = address.substring(0, colon);
-    if (host.startsWith("[") && host.endsWith("]")) {
-      host = host.substring(1, host.length() - 1);
-    }
-    return new LogMember(id, host, Integer.parseInt(address.substring(colon + 1)), vote);
+    return new LogMember(id, parts.get().getHost(), parts.get().getPort(), vote);
   }
 
   private static String address(String host, int port) {

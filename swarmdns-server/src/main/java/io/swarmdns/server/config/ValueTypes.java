@@ -3,6 +3,7 @@ package io.swarmdns.server.config;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.backup.files.Included;
 import io.swarmdns.backup.vault.VaultPlace;
+import io.swarmdns.system.text.HostAndPortParser;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.text.Prefix;
 import java.net.InetAddress;
@@ -21,7 +22,6 @@ import java.util.stream.Collectors;
 final class ValueTypes {
   private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
   private static final Pattern NUMBER_WITH_UNIT = Pattern.compile("(\\d{1,12}) ?([A-Za-z]*)");
-  private static final int PORT_MAX = 65_535;
 
   private ValueTypes() {}
 
@@ -78,7 +78,7 @@ final class ValueTypes {
               };
           long number = Long.parseLong(parts.group(1));
           require(
-              number >= ceilDiv(min, unit) && number <= max / unit,
+              number >= Math.ceilDiv(min, unit) && number <= max / unit,
               "is not between " + bytesText(min) + " and " + bytesText(max));
           return (int) (number * unit);
         });
@@ -102,10 +102,6 @@ final class ValueTypes {
             }
           };
         });
-  }
-
-  private static long ceilDiv(long value, long unit) {
-    return (value + unit - 1) / unit;
   }
 
   private static String bytesText(int bytes) {
@@ -234,17 +230,11 @@ final class ValueTypes {
     return new ValueType.Single<>(
         "IP address with optional :port, default port " + defaultPort,
         text -> {
-          int colon = text.lastIndexOf(':');
-          boolean bracketed = text.startsWith("[");
-          boolean hasPort = bracketed ? colon > text.indexOf(']') : text.indexOf(':') == colon;
-          if (colon < 0 || !hasPort) {
-            return new InetSocketAddress(address(text), defaultPort);
-          }
-          String port = text.substring(colon + 1);
-          require(NUMBER.matcher(port).matches(), "has a port that is not a number");
-          long number = Long.parseLong(port);
-          require(number <= PORT_MAX, "has a port above " + PORT_MAX);
-          return new InetSocketAddress(address(text.substring(0, colon)), (int) number);
+          var parts = HostAndPortParser.parse(text);
+          require(
+              parts.isPresent(), "has a port that is not from 0 to 65535, or misplaced brackets");
+          return new InetSocketAddress(
+              address(parts.get().getHost()), parts.get().getPortOrDefault(defaultPort));
         });
   }
 

@@ -1,5 +1,6 @@
 package io.swarmdns.server.daemon;
 
+import com.google.common.net.HostAndPort;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.cluster.replica.Peers;
@@ -40,17 +41,17 @@ record ClusterDnsAddresses(ClusterContext context) implements Predicate<ServerAd
   private Optional<ServerAddress> address(NodeMetadata node) {
     try {
       for (var text : node.getDnsAddressesList()) {
-        int colon = text.lastIndexOf(':');
-        var advertised = literal(text.substring(0, colon));
+        var parts = HostAndPort.fromString(text);
+        var advertised = InetAddress.ofLiteral(parts.getHost());
         var ip =
             !advertised.isAnyLocalAddress()
                 ? advertised
                 : node.getName().equals(context.name())
                     ? InetAddress.getLoopbackAddress()
-                    : literal(node.getSwarmHost());
-        return Optional.of(new ServerAddress(ip, Integer.parseInt(text.substring(colon + 1))));
+                    : InetAddress.ofLiteral(node.getSwarmHost());
+        return Optional.of(new ServerAddress(ip, parts.getPortOrDefault(0)));
       }
-    } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+    } catch (IllegalArgumentException e) {
       return Optional.empty(); // malformed gossip data, or a host name (not resolved here)
     }
     return Optional.empty();
@@ -63,12 +64,12 @@ record ClusterDnsAddresses(ClusterContext context) implements Predicate<ServerAd
 
   private static boolean matches(
       String text, NodeMetadata node, ServerAddress address, String self) {
-    int colon = text.lastIndexOf(':');
-    if (colon < 0 || !text.substring(colon + 1).equals(Integer.toString(address.port()))) {
-      return false;
-    }
     try {
-      var ip = literal(text.substring(0, colon));
+      var parts = HostAndPort.fromString(text);
+      if (parts.getPortOrDefault(0) != address.port()) {
+        return false;
+      }
+      var ip = InetAddress.ofLiteral(parts.getHost());
       // A wildcard listener serves only its own address family.
       return ip.isAnyLocalAddress()
           ? ip.getClass() == address.ip().getClass() && hasAddress(node, address.ip(), self)
@@ -88,14 +89,10 @@ record ClusterDnsAddresses(ClusterContext context) implements Predicate<ServerAd
 
   private static boolean isLiteral(String host, InetAddress ip) {
     try {
-      return literal(host).equals(ip);
+      return InetAddress.ofLiteral(host).equals(ip);
     } catch (IllegalArgumentException e) {
       return false; // a host name, which is not resolved here
     }
-  }
-
-  private static InetAddress literal(String text) {
-    return InetAddress.ofLiteral(text.replaceAll("[\\[\\]]", ""));
   }
 
   private static boolean isLocalAddress(InetAddress ip) {

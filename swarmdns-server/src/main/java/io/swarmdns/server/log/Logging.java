@@ -10,7 +10,9 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import io.swarmdns.server.config.LogSection;
+import java.util.logging.LogManager;
 import org.slf4j.LoggerFactory;
+import org.slf4j.bridge.SLF4JBridgeHandler;
 
 /// Configures the process's log output: one line per event, on standard error.
 ///
@@ -52,7 +54,10 @@ public final class Logging {
     root.setLevel(Level.valueOf(level.name()));
     root.addAppender(queue);
     quiet(context, level);
-    JulBridge.install();
+    // gRPC uses java.util.logging. Below INFO, it would create a log record for every frame.
+    LogManager.getLogManager().reset();
+    java.util.logging.Logger.getLogger("").setLevel(java.util.logging.Level.INFO);
+    SLF4JBridgeHandler.install();
   }
 
   /// Raises the log level of libraries that log messages of no use to operators.

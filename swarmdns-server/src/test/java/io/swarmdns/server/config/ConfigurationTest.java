@@ -140,7 +140,7 @@ class ConfigurationTest {
           listen: {addresses: ["::1", "::1"]}  | 1:22: 'listen.addresses' lists the same value twice
           listen: {addresses: [::1]}           | 1:22: invalid YAML: while parsing a flow node, expected the node content, but found ':'; put IPv6 addresses in quotes
           listen: {addresses: [ns1.test]}      | 1:22: 'listen.addresses': 'ns1.test' is not an IP address
-          listen: {addresses: [127.0.0.1:99999]} | 1:22: 'listen.addresses': '127.0.0.1:99999' has a port above 65535
+          listen: {addresses: [127.0.0.1:99999]} | 1:22: 'listen.addresses': '127.0.0.1:99999' has a port that is not from 0 to 65535
           listen: {addresses: [[127.0.0.1]]}   | 1:22: a list element must be a single value
           listen: {addresses: [53]}            | 1:22: 'listen.addresses': '53' is not an IP address
           rate-limit: {exempt: [10.1/16]}      | 1:23: 'rate-limit.exempt': '10.1/16' is not a valid network, such as 192.0.2.0/24

@@ -12,6 +12,7 @@ import java.util.logging.Logger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
+import org.slf4j.bridge.SLF4JBridgeHandler;
 
 class JulBridgeTest {
   private final ListAppender<ILoggingEvent> seen = new ListAppender<>();
@@ -54,6 +55,6 @@ class JulBridgeTest {
     Logging.configure(LogSection.Level.INFO, LogSection.Format.TEXT);
     var handlers = Logger.getLogger("").getHandlers();
     assertEquals(1, handlers.length);
-    assertEquals(JulBridge.class, handlers[0].getClass());
+    assertEquals(SLF4JBridgeHandler.class, handlers[0].getClass());
   }
 }

@@ -1,5 +1,5 @@
 /// PEM encoding, PKCS #10 certificate signing requests and the [TrustStore], used by both nodes and
-/// `swarmctl`. Depends only on the JDK. Start reading at [Pkcs10Request].
+/// `swarmctl`. Start reading at [Pkcs10Request].
 @NullMarked
 package io.swarmdns.system.pki;
 
