@@ -241,9 +241,7 @@ final class TableReader implements NameInput.AmbiguityResolver {
     if (ttl.equals("1") && !header.has(Column.PROXY)) {
       warnOnce("TTL 1 is read as one second, although it means \"Auto\" at Cloudflare");
     }
-    return ttl.isEmpty()
-        ? ZoneExportReader.NO_TTL
-        : TtlInput.parse(ttl.replaceAll("(?<=[smhdw])(ec(ond)?|in(ute)?|(ou)?r|ay|eek)s?$", ""));
+    return ttl.isEmpty() ? ZoneExportReader.NO_TTL : TtlInput.parse(ttl);
   }
 
   private String data(String owner, String type) {

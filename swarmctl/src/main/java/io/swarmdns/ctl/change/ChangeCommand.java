@@ -9,13 +9,13 @@ import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
-import io.swarmdns.ctl.edit.RevertPeriod;
 import io.swarmdns.ctl.edit.TimedChangeOutput;
 import io.swarmdns.ctl.edit.TimedChangeReader;
 import io.swarmdns.ctl.edit.WrappingCall;
 import io.swarmdns.ctl.edit.ZoneChangePlan;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.typed.DurationConverter;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingV2Stub;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EndTimedChangeRequest;
@@ -134,7 +134,7 @@ public final class ChangeCommand extends CommandGroup {
         names = "--by",
         required = true,
         paramLabel = "DURATION",
-        converter = RevertPeriod.class,
+        converter = DurationConverter.WithUnit.class,
         description = "Period to add, such as 30m or 7d.")
     private Duration period = Duration.ZERO;
 

@@ -1,12 +1,12 @@
 package io.swarmdns.ctl.command;
 
-import io.swarmdns.backup.archive.PointInTime;
 import io.swarmdns.ctl.connect.AdminSocketDiscovery;
 import io.swarmdns.ctl.connect.ClientDefaults;
 import io.swarmdns.ctl.connect.ClientDefaults.Value;
 import io.swarmdns.ctl.connect.ClusterClient;
 import io.swarmdns.ctl.connect.Endpoint;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.typed.DurationConverter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +15,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.TypeConversionException;
 
 /// The options that select the nodes and the administrator identity. The options are accepted
 /// before or after the command name. Omitted values come from the environment, then from the
@@ -127,8 +128,8 @@ public final class ConnectionOptions {
 
   private static Duration duration(Value found) {
     try {
-      return PointInTime.duration(found.value());
-    } catch (IllegalArgumentException e) {
+      return new DurationConverter().convert(found.value());
+    } catch (TypeConversionException e) {
       throw CommandFailure.usage(found.origin() + ": " + e.getMessage());
     }
   }

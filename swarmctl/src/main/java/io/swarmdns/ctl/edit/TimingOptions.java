@@ -1,7 +1,8 @@
 package io.swarmdns.ctl.edit;
 
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.typed.FutureTime;
+import io.swarmdns.ctl.typed.DurationConverter;
+import io.swarmdns.ctl.typed.InstantConverter;
 import io.swarmdns.ctl.typed.TtlConverter;
 import io.swarmdns.proto.Timing;
 import java.time.Duration;
@@ -14,7 +15,7 @@ public final class TimingOptions {
   @Option(
       names = "--at",
       paramLabel = "TIME",
-      converter = FutureTime.class,
+      converter = InstantConverter.Scheduled.class,
       description =
           "Make the change later, for example at 2027-03-01T22:00Z. Without Z or an offset, the time is local. 23:00 means the next such time.")
   private @Nullable Instant at;
@@ -22,7 +23,7 @@ public final class TimingOptions {
   @Option(
       names = "--for",
       paramLabel = "DURATION",
-      converter = RevertPeriod.class,
+      converter = DurationConverter.WithUnit.class,
       description =
           "Revert the change after this period, such as 10m or 7d, unless it is confirmed.")
   private @Nullable Duration period;

@@ -1,6 +1,5 @@
 package io.swarmdns.ctl.stats;
 
-import io.swarmdns.backup.archive.PointInTime;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ViewOption;
@@ -10,12 +9,12 @@ import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.ctl.output.Printable;
+import io.swarmdns.ctl.typed.InstantConverter;
 import io.swarmdns.proto.ResponseCounts;
 import io.swarmdns.proto.StatisticsRequest;
 import io.swarmdns.proto.TopEntry;
 import io.swarmdns.proto.TrafficStatistics;
 import io.swarmdns.system.Plural;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +25,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
 
 /// `swarmctl stats`: shows the query statistics.
 @Command(
@@ -57,7 +57,7 @@ public final class StatsCommand extends SwarmCommand {
       paramLabel = "TIME",
       defaultValue = "1d",
       description =
-          "Start of the period: an age such as 2h or 7d, or a UTC time such as 2026-01-31. At most 400 days ago. Default: ${DEFAULT-VALUE}.")
+          "Start of the period: an age such as 2h or 7d, a local time such as 15:06, or a date such as 2026-01-31Z. At most 400 days ago. Default: ${DEFAULT-VALUE}.")
   private String since = "";
 
   @Mixin private ViewOption view = new ViewOption();
@@ -88,17 +88,16 @@ public final class StatsCommand extends SwarmCommand {
     return view.optionalZone(zone);
   }
 
-  /// Converts a date to an age. The node validates an age.
+  /// Converts a time to an age. The node validates an age.
   static String period(String typed) {
     if (typed.isBlank()) {
       throw CommandFailure.usage("the period is empty; use an age such as 90d");
     }
-    var now = Instant.now();
     try {
-      return typed.contains("-")
-          ? Duration.between(PointInTime.parse(typed, now), now).toSeconds() + "s"
+      return typed.contains("-") || typed.contains(":")
+          ? new InstantConverter().convert(typed).until(Instant.now()).toSeconds() + "s"
           : typed;
-    } catch (IllegalArgumentException e) {
+    } catch (TypeConversionException e) {
       throw CommandFailure.usage(String.valueOf(e.getMessage()));
     }
   }

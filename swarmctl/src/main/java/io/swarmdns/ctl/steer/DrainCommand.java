@@ -1,13 +1,13 @@
 package io.swarmdns.ctl.steer;
 
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.command.DurationConverter;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.output.Columns;
+import io.swarmdns.ctl.typed.DurationConverter;
 import io.swarmdns.proto.DrainTargetsRequest;
 import io.swarmdns.proto.TargetDrain;
 import io.swarmdns.proto.TargetDrains;
@@ -149,9 +149,6 @@ abstract class DrainCommand extends SwarmCommand {
     @Override
     TargetDrains send(CommandSession session, DrainTargetsRequest.Builder request)
         throws InterruptedException {
-      if (duration != null && (duration.toSeconds() < 1 || duration.toDays() > 365)) {
-        throw CommandFailure.usage("--for must be between 1s and 365d");
-      }
       request
           .setReason(reason)
           .setDurationSeconds(duration == null ? 0 : (int) duration.toSeconds());

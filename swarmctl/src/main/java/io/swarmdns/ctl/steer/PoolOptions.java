@@ -2,7 +2,7 @@ package io.swarmdns.ctl.steer;
 
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.typed.CheckDurations;
+import io.swarmdns.ctl.typed.DurationConverter;
 import io.swarmdns.proto.CheckSpec;
 import io.swarmdns.proto.PoolSpec;
 import io.swarmdns.proto.TargetSpec;
@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
 
 /// The options that `pool create` and `pool set` share. An absent option changes nothing.
 final class PoolOptions {
@@ -189,8 +190,8 @@ final class PoolOptions {
 
   private static Optional<Integer> millis(String option, @Nullable String value) {
     try {
-      return Optional.ofNullable(value).map(CheckDurations::parseMillis);
-    } catch (IllegalArgumentException e) {
+      return Optional.ofNullable(value).map(new DurationConverter.Millis()::convert);
+    } catch (TypeConversionException e) {
       throw CommandFailure.usage(option + ": " + e.getMessage());
     }
   }

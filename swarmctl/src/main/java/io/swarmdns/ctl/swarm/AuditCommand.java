@@ -1,12 +1,12 @@
 package io.swarmdns.ctl.swarm;
 
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.command.InstantConverter;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.output.Columns;
+import io.swarmdns.ctl.typed.InstantConverter;
 import io.swarmdns.proto.AuditEntry;
 import io.swarmdns.proto.AuditRequest;
 import io.swarmdns.proto.AuditedZone;
@@ -41,7 +41,7 @@ public final class AuditCommand extends SwarmCommand {
       converter = InstantConverter.class,
       description =
           "Show only changes since this time: an age such as 2h or 7d, a local time such as 15:06, or"
-              + " a UTC time such as 2026-01-31 or 2026-01-31T12:00.")
+              + " a date such as 2026-01-31Z or 2026-01-31T12:00+01:00.")
   private @Nullable Instant since;
 
   @Option(

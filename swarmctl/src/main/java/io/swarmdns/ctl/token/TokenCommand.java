@@ -2,11 +2,11 @@ package io.swarmdns.ctl.token;
 
 import io.swarmdns.ctl.command.CommandGroup;
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.command.DurationConverter;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.output.Columns;
+import io.swarmdns.ctl.typed.DurationConverter;
 import io.swarmdns.proto.CreateTokenReply;
 import io.swarmdns.proto.CreateTokenRequest;
 import io.swarmdns.proto.ListTokensRequest;

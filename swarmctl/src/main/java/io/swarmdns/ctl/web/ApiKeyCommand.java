@@ -2,13 +2,13 @@ package io.swarmdns.ctl.web;
 
 import io.swarmdns.ctl.command.CommandGroup;
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.command.DurationConverter;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.output.Columns;
+import io.swarmdns.ctl.typed.DurationConverter;
 import io.swarmdns.ctl.typed.NameArguments;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.AdminPolicy;

@@ -33,6 +33,7 @@ import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
+import picocli.CommandLine.TypeConversionException;
 
 /// Reads one YAML file into a message. Every error names the file and the line.
 public final class YamlReader {
@@ -208,7 +209,10 @@ public final class YamlReader {
     }
     try {
       return form.get().parser().apply(text);
-    } catch (IllegalArgumentException | InvalidInputException | CommandFailure e) {
+    } catch (IllegalArgumentException
+        | InvalidInputException
+        | TypeConversionException
+        | CommandFailure e) {
       throw error(node, word + ": " + e.getMessage());
     }
   }

@@ -2,15 +2,17 @@ package io.swarmdns.ctl.yaml;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import io.swarmdns.ctl.typed.CheckDurations;
+import io.swarmdns.ctl.typed.DurationConverter;
 import io.swarmdns.ctl.typed.MatchText;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.FieldAnnotations;
 import io.swarmdns.proto.ViewMatch;
+import io.swarmdns.system.text.DurationParser;
+import io.swarmdns.system.text.TimeParser;
 import io.swarmdns.zone.input.TtlInput;
 import io.swarmdns.zone.sign.SigningAlgorithm;
+import java.time.Duration;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
@@ -26,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 /// The text form of a field's value. The field decides the type, so YAML's own rules never turn
 /// `NO` into a Boolean or `010` into 8.
 ///
-/// @param parser throws `IllegalArgumentException` or [InvalidInputException] for an invalid text
+/// @param parser throws `IllegalArgumentException`, `InvalidInputException` or
+///   `TypeConversionException` for an invalid text
 /// @param schema the JSON Schema of the value
 record YamlScalar(
     Function<String, Object> parser, UnaryOperator<Object> printer, Map<String, Object> schema) {
@@ -85,7 +88,9 @@ record YamlScalar(
   private static YamlScalar integer(String field) {
     if (field.endsWith("_millis")) {
       return new YamlScalar(
-          CheckDurations::parseMillis, millis -> CheckDurations.ofMillis((Integer) millis), TEXT);
+          new DurationConverter.Millis()::convert,
+          millis -> DurationParser.format(Duration.ofMillis((Integer) millis)),
+          TEXT);
     }
     if (field.endsWith("_seconds")) {
       return new YamlScalar(TtlInput::parse, value -> value, TEXT);
@@ -103,11 +108,9 @@ record YamlScalar(
 
   private static long timeMillis(String text) {
     try {
-      return Math.max(
-          1, Instant.parse(text.contains(":") ? text : text + "T00:00:00Z").toEpochMilli());
-    } catch (DateTimeParseException | ArithmeticException _) {
-      throw new IllegalArgumentException(
-          "'" + text + "' is not a time such as 2030-01-31 or 2030-01-31T12:00:00Z");
+      return Math.max(1, TimeParser.ofSystem().date(text).toEpochMilli());
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException("'" + text + "' " + e.getMessage(), e);
     }
   }
 

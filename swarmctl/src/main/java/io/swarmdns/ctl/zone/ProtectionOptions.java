@@ -1,11 +1,11 @@
 package io.swarmdns.ctl.zone;
 
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.command.DurationConverter;
 import io.swarmdns.ctl.edit.OverrideOption;
 import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Printable;
+import io.swarmdns.ctl.typed.DurationConverter;
 import io.swarmdns.proto.ProtectionChange;
 import java.util.List;
 import java.util.Optional;

@@ -27,7 +27,7 @@ class SystemTimeZoneTest {
 
     static void main(String[] times) {
       for (var time : times) {
-        System.out.println(new FutureTime().convert(time).getEpochSecond());
+        System.out.println(new InstantConverter.Scheduled().convert(time).getEpochSecond());
       }
     }
   }
@@ -52,7 +52,7 @@ class SystemTimeZoneTest {
   @CsvSource({"GMT+2, /usr/share/zoneinfo", "Europe/Berlin, /nonexistent"})
   void aZoneThatTheSystemMisreadsIsRefused(String zone, String directory) throws Exception {
     var output = convert(Map.of("TZ", zone, "TZDIR", directory));
-    assertTrue(output.contains("the local time is unclear"), output);
+    assertTrue(output.contains("is an unclear local time"), output);
   }
 
   private static String convert(Map<String, String> environment) throws Exception {

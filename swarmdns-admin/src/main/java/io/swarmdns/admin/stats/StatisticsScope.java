@@ -8,8 +8,7 @@ import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.cluster.stats.Resolution;
 import io.swarmdns.proto.HistoryRecord;
-import io.swarmdns.zone.input.InvalidInputException;
-import io.swarmdns.zone.input.TtlInput;
+import io.swarmdns.system.text.DurationParser;
 import io.swarmdns.zone.name.ZoneId;
 import java.time.Duration;
 import java.util.List;
@@ -90,18 +89,13 @@ record StatisticsScope(
       return DEFAULT_PERIOD;
     }
     try {
-      var period = Duration.ofSeconds(TtlInput.parse(text.equalsIgnoreCase("1y") ? "365d" : text));
-      if (period.isPositive()
-          && period.compareTo(Resolution.RETENTION) <= 0
-          && !text.strip().matches(".*\\d")) {
-        return period;
-      }
-    } catch (InvalidInputException _) {
-      // The message below names a period instead of a TTL.
+      return DurationParser.parseWithUnit(
+          text.equalsIgnoreCase("1y") ? "365d" : text, Duration.ofSeconds(1), Resolution.RETENTION);
+    } catch (IllegalArgumentException _) {
+      throw Arguments.invalid(
+          "'%s' is not a valid period: use a number with the unit s, m (minutes), h, d or w, up to %dd"
+              .formatted(Arguments.printable(text), Resolution.RETENTION.toDays()));
     }
-    throw Arguments.invalid(
-        "'%s' is not a valid period: use a number with the unit s, m (minutes), h, d or w, up to %dd"
-            .formatted(Arguments.printable(text), Resolution.RETENTION.toDays()));
   }
 
   String origin() {

@@ -2,7 +2,6 @@ package io.swarmdns.server.cli;
 
 import io.swarmdns.authority.dnssec.keys.ZoneKeySealer;
 import io.swarmdns.backup.archive.FilePoints;
-import io.swarmdns.backup.archive.PointInTime;
 import io.swarmdns.backup.archive.SavedClusters;
 import io.swarmdns.backup.files.FileRestorer;
 import io.swarmdns.backup.keys.BackupIdentity;
@@ -27,6 +26,7 @@ import io.swarmdns.server.log.Logging;
 import io.swarmdns.system.DurableFiles;
 import io.swarmdns.system.Plural;
 import io.swarmdns.system.text.TextFiles;
+import io.swarmdns.system.text.TimeParser;
 import java.io.Console;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -113,8 +113,8 @@ public final class RestoreCommand implements Callable<Integer> {
       names = "--until",
       paramLabel = "TIME",
       description =
-          "Restores the state as of this time: a UTC time such as"
-              + " 2026-01-31T12:00, or an age such as 2h. Default: the most recent state.")
+          "Restores the state as of this time, such as"
+              + " 2026-01-31T12:00Z, 2h (ago) or 15:06 (the most recent such local time). Default: the most recent state.")
   private @Nullable String until;
 
   @Option(
@@ -422,9 +422,10 @@ public final class RestoreCommand implements Callable<Integer> {
       return Long.MAX_VALUE;
     }
     try {
-      return PointInTime.lastMillis(until, Instant.now());
+      return TimeParser.ofSystem().pastInclusive(until).toEpochMilli();
     } catch (IllegalArgumentException e) {
-      throw new ParameterException(spec.commandLine(), "--until: " + e.getMessage(), e);
+      throw new ParameterException(
+          spec.commandLine(), "--until: '" + until + "' " + e.getMessage(), e);
     }
   }
 

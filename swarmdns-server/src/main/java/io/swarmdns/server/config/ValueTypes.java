@@ -3,6 +3,7 @@ package io.swarmdns.server.config;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.backup.files.Included;
 import io.swarmdns.backup.vault.VaultPlace;
+import io.swarmdns.system.text.DurationParser;
 import io.swarmdns.system.text.HostAndPortParser;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.text.Prefix;
@@ -111,38 +112,11 @@ final class ValueTypes {
     return bytes >= 1 << 10 && bytes % (1 << 10) == 0 ? (bytes >> 10) + "KiB" : bytes + "";
   }
 
-  /// A duration with a unit: ms, s, m, h or d.
   static ValueType.Single<Duration> duration(Duration min, Duration max) {
     return new ValueType.Single<>(
-        "duration in ms, s, m, h or d, from " + durationText(min) + " to " + durationText(max),
-        text -> {
-          var parts = NUMBER_WITH_UNIT.matcher(text);
-          require(parts.matches(), "is not a duration such as 500ms or 10s");
-          long number = Long.parseLong(parts.group(1));
-          Duration value =
-              switch (parts.group(2)) {
-                case "ms" -> Duration.ofMillis(number);
-                case "s" -> Duration.ofSeconds(number);
-                case "m" -> Duration.ofMinutes(number);
-                case "h" -> Duration.ofHours(number);
-                case "d" -> Duration.ofDays(number);
-                case "" ->
-                    throw new IllegalArgumentException(
-                        "has no unit; for seconds, write " + text + "s");
-                default ->
-                    throw new IllegalArgumentException("has a unit other than ms, s, m, h or d");
-              };
-          require(
-              value.compareTo(min) >= 0 && value.compareTo(max) <= 0,
-              "is not between " + durationText(min) + " and " + durationText(max));
-          return value;
-        });
-  }
-
-  private static String durationText(Duration duration) {
-    return duration.toMillis() % 1000 == 0
-        ? duration.toSeconds() + "s"
-        : duration.toMillis() + "ms";
+        "duration in ms, s, m, h or d, from %s to %s"
+            .formatted(DurationParser.format(min), DurationParser.format(max)),
+        text -> DurationParser.parseWithUnit(text, min, max));
   }
 
   /// One of an enum's constants, in upper or lower case.

@@ -1,5 +1,6 @@
 package io.swarmdns.zone.text;
 
+import io.swarmdns.system.text.DurationParser;
 import io.swarmdns.zone.name.RrType;
 import org.jspecify.annotations.Nullable;
 
@@ -118,7 +119,7 @@ final class FieldParser {
   /// Parses a duration with or without units, such as an SOA timer.
   void putDuration(String what, RdataBuffer out) throws SyntaxException {
     int token = next(what);
-    long seconds = DurationParser.parse(tokens.bytes(), tokens.start(token), tokens.end(token));
+    long seconds = DurationParser.seconds(tokens.bytes(), tokens.start(token), tokens.end(token));
     if (seconds == DurationParser.NONE) {
       throw invalid(token, what);
     }

@@ -1,5 +1,6 @@
 package io.swarmdns.zone.text;
 
+import io.swarmdns.system.text.DurationParser;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import java.util.Arrays;
@@ -210,7 +211,7 @@ final class RecordParser {
 
   /// Parses a token as a TTL. A value above 2^31-1 is treated as 0 (RFC 2181 §8).
   long ttl(ZoneTokenizer tokens, int token) throws SyntaxException {
-    long seconds = DurationParser.parse(tokens.bytes(), tokens.start(token), tokens.end(token));
+    long seconds = DurationParser.seconds(tokens.bytes(), tokens.start(token), tokens.end(token));
     if (seconds == DurationParser.NONE) {
       throw new SyntaxException(token, "expected TTL, found " + tokens.shown(token), "");
     }

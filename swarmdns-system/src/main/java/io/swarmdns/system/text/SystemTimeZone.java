@@ -1,4 +1,4 @@
-package io.swarmdns.ctl.typed;
+package io.swarmdns.system.text;
 
 import io.swarmdns.system.SystemCall;
 import java.lang.foreign.Arena;
@@ -9,7 +9,6 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Objects;
 import java.util.Optional;
-import picocli.CommandLine.TypeConversionException;
 
 /// The time zone of the system's own programs. Java has its own copy of the time zone data, and
 /// misreads values of `TZ` such as `CET-1CEST,M3.5.0,M10.5.0/3`.
@@ -37,13 +36,13 @@ public final class SystemTimeZone {
   /// Like [#offsetAt], for a time that a user has typed. The C library silently uses UTC if the
   /// data of a named zone is not installed, and it reads `GMT+2` as two hours behind UTC.
   ///
-  /// @throws TypeConversionException if `TZ` names a zone whose offset differs from the system's
+  /// @throws IllegalArgumentException if `TZ` names a zone whose offset differs from the system's
   static ZoneOffset checkedOffsetAt(Instant time) {
     var offset = offsetAt(time);
     var name = Objects.requireNonNullElse(System.getenv("TZ"), "").replaceFirst("^:", "");
     if (namedOffset(name, time).filter(named -> !named.equals(offset)).isPresent()) {
-      throw new TypeConversionException(
-          "the local time is unclear, because this system gives TZ=%s the unexpected offset %s; add an offset or Z to the time, or install current time zone data"
+      throw new IllegalArgumentException(
+          "is an unclear local time, because this system gives TZ=%s the unexpected offset %s; add an offset or Z to the time, or install current time zone data"
               .formatted(name, offset.equals(ZoneOffset.UTC) ? "+00:00" : offset));
     }
     return offset;
