@@ -501,7 +501,7 @@ backup:
   # Interval between backups; no backup is made if nothing has changed. Between backups, changes
   # are saved continuously to a journal. A new backup is also made when the journal reaches one
   # fifth of the backup's size.
-  # [duration in ms, s, m, h or d, from 10s to 2592000s] SWARMDNS_BACKUP_EVERY
+  # [duration in ms, s, m, h or d, from 10s to 30d] SWARMDNS_BACKUP_EVERY
   #every: 1d
 
   # Delay before a change is saved to the journal on the nodes that store the newest backup. All
@@ -527,19 +527,19 @@ backup:
 
   # How long every backup is kept. Each node applies the keep-* periods by its own clock. The
   # newest backup is never deleted.
-  # [duration in ms, s, m, h or d, from 3600s to 3153600000s] SWARMDNS_BACKUP_KEEP_ALL
+  # [duration in ms, s, m, h or d, from 3600s to 36500d] SWARMDNS_BACKUP_KEEP_ALL
   #keep-all: 1d
 
   # How long the last backup of each day is kept.
-  # [duration in ms, s, m, h or d, from 0s to 3153600000s] SWARMDNS_BACKUP_KEEP_DAILY
+  # [duration in ms, s, m, h or d, from 0s to 36500d] SWARMDNS_BACKUP_KEEP_DAILY
   #keep-daily: 30d
 
   # How long the last backup of each week is kept.
-  # [duration in ms, s, m, h or d, from 0s to 3153600000s] SWARMDNS_BACKUP_KEEP_WEEKLY
+  # [duration in ms, s, m, h or d, from 0s to 36500d] SWARMDNS_BACKUP_KEEP_WEEKLY
   #keep-weekly: 90d
 
   # How long the last backup of each 30-day period is kept.
-  # [duration in ms, s, m, h or d, from 0s to 3153600000s] SWARMDNS_BACKUP_KEEP_MONTHLY
+  # [duration in ms, s, m, h or d, from 0s to 36500d] SWARMDNS_BACKUP_KEEP_MONTHLY
   #keep-monthly: 365d
 
   # Maximum disk space for backups on this node, including copies of other nodes' backups. At
@@ -549,7 +549,7 @@ backup:
 
   # Interval at which each node's backups and each external vault are read in full. Damaged
   # objects are replaced with copies from other vaults.
-  # [duration in ms, s, m, h or d, from 60s to 31536000s] SWARMDNS_BACKUP_SCRUB_EVERY
+  # [duration in ms, s, m, h or d, from 60s to 365d] SWARMDNS_BACKUP_SCRUB_EVERY
   #scrub-every: 7d
 
 # Size and content of DNS responses.

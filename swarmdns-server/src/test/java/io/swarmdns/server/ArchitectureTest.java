@@ -285,7 +285,7 @@ class ArchitectureTest {
     Predicate<String> uses =
         pattern -> targets.stream().anyMatch(Pattern.compile(pattern).asPredicate());
     return uses.test(
-            "\\.Files\\.(readString|readAllLines|lines|newBufferedReader)\\(|^java\\.(io\\.(InputStream|File)Reader|util\\.Scanner)\\.<init>")
+            "\\.Files\\.(readString|readAllLines|lines|newBufferedReader)\\(|\\.XmlStreamReader\\.|^java\\.(io\\.(InputStream|File)Reader|util\\.Scanner)\\.<init>")
         || (uses.test("\\.Files\\.(readAllBytes|newInputStream)\\(|\\.FileInputStream\\.<init>")
             && uses.test("\\.String\\.<init>\\(\\[B|\\.Charset(Decoder)?\\.decode\\("));
   }
@@ -404,10 +404,10 @@ class ArchitectureTest {
   }
 
   @Test
-  void onlyTheConfigurationAndSteeringFilesUseYaml() {
+  void onlyTheConfigurationAndItsParserUseYaml() {
     noClasses()
         .that()
-        .resideOutsideOfPackages(SERVER + ".config", "io.swarmdns.ctl.steer")
+        .resideOutsideOfPackages(SERVER + ".config", "io.swarmdns.system.text")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("org.snakeyaml..")

@@ -2,11 +2,13 @@ package io.swarmdns.ctl.convert;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.convert.Conversion;
 import io.swarmdns.ctl.convert.ZoneFileConverter.ZoneFile;
 import io.swarmdns.ctl.edit.ZoneFileUpload;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.TextProblem;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -62,6 +64,19 @@ class ZoneFileConverterTest {
         """,
         records(zone));
     assertProblems(zone.warnings(), "2 the provider's servers: ns-7.awsdns-00.com.");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0", "1000"})
+  void invalidUtf16DoesNotBecomeRecordData(int commentLines) {
+    var text = "; a comment of some length\n".repeat(commentLines) + "www 60 TXT x\n";
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_16);
+    bytes[bytes.length - 4] = (byte) 0xdc; // half of a surrogate pair
+    var failure = assertThrows(CommandFailure.class, () -> convert("a.test.", bytes));
+    assertEquals(
+        List.of(
+            "cannot read zone file export: the text has bytes that are invalid in its encoding"),
+        failure.lines());
   }
 
   @Test

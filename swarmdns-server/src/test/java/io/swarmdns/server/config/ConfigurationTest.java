@@ -129,7 +129,7 @@ class ConfigurationTest {
           tcp: {connections-max: }             | 1:23: 'tcp.connections-max' has no value
           tls: {enabled: yes}                  | 1:16: 'tls.enabled': 'yes' is neither true nor false
           tcp: {idle-timeout: 10}              | 1:21: 'tcp.idle-timeout': '10' has no unit; for seconds, write 10s
-          tcp: {idle-timeout: 10 fortnights}   | 1:21: 'tcp.idle-timeout': '10 fortnights' has a unit other
+          tcp: {idle-timeout: 10 fortnights}   | 1:21: 'tcp.idle-timeout': '10 fortnights' is not a duration
           tcp: {idle-timeout: 1ms}             | 1:21: 'tcp.idle-timeout': '1ms' is not between 100ms and 3600s
           tcp: {write-buffer: 1KiB, write-buffer: 2KiB} | 1:27: duplicate key 'write-buffer'
           tcp: on                              | 1:6: 'tcp' must consist of 'key: value' lines

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -42,6 +43,27 @@ class YamlFileTest {
     assertEquals(
         "f.yaml:1:33: the values are nested more than 32 levels deep",
         failure("[".repeat(100_000)));
+  }
+
+  @Test
+  void aNoBreakSpaceAfterAKeyIsNamed() {
+    assertEquals(
+        "f.yaml:2:8: invalid YAML: replace the no-break spaces (U+00A0) with ordinary spaces",
+        failure("node:\n  name:\u00a0n1\nlisten: {}\n"));
+  }
+
+  @Test
+  void aNoBreakSpaceInAValueIsVisibleInTheError() {
+    var text = new ConfigurationText(directory.resolve("f.yaml"), "tcp: {backlog: 1\u00a0}");
+    var e = assertThrows(ConfigurationException.class, text::read);
+    assertTrue(e.text().contains("'1<U+00A0>'"), e.text());
+  }
+
+  @Test
+  void aCommentMayBeLatin1() throws Exception {
+    var file = directory.resolve("f.yaml");
+    Files.writeString(file, "# B\u00fcro\na: b # B\u00fcro\n", StandardCharsets.ISO_8859_1);
+    assertTrue(YamlFile.read(file).isPresent());
   }
 
   @Test

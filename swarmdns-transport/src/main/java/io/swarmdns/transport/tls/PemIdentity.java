@@ -21,6 +21,7 @@ import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
+import org.bouncycastle.util.encoders.DecoderException;
 
 /// Reads a certificate chain and its private key from PEM files.
 final class PemIdentity {
@@ -63,7 +64,7 @@ final class PemIdentity {
     }
   }
 
-  private static PrivateKey privateKey(Path file) throws IOException {
+  static PrivateKey privateKey(Path file) throws IOException {
     try (Reader text = new StringReader(TextFiles.read(file));
         PEMParser parser = new PEMParser(text)) {
       JcaPEMKeyConverter converter = new JcaPEMKeyConverter();
@@ -78,6 +79,8 @@ final class PemIdentity {
           default -> {} // skip other blocks, such as certificates and curve parameters
         }
       }
+    } catch (DecoderException e) {
+      throw new IOException(file + " contains a PEM block that is not valid base64", e);
     }
     throw new IOException(file + " contains no unencrypted private key in PEM format");
   }

@@ -20,9 +20,11 @@ import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZonePlan;
 import io.swarmdns.raft.ratis.RatisLogOptions.DiskReserve;
+import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
+import java.nio.charset.MalformedInputException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -59,6 +61,8 @@ record ImportAction(ApiCall call, List<String> overrides) {
       call.reply(isMerge ? merge(body, converter) : replace(body, converter));
     } catch (ImportFile.DiskFullException e) {
       throw new ApiException(503, String.valueOf(e.getMessage()));
+    } catch (MalformedInputException e) {
+      throw ApiException.invalid(ExceptionText.of(e));
     }
   }
 
