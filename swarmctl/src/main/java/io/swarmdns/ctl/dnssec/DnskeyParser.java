@@ -2,6 +2,7 @@ package io.swarmdns.ctl.dnssec;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.DecodedText;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.sign.KeyData;
@@ -35,6 +36,7 @@ final class DnskeyParser {
   static List<ByteString> read(String origin, String text) {
     var found = new ArrayList<ByteString>();
     var plain = COMMENT.matcher(text.replace("\r", "")).replaceAll("").replaceAll("[\"']", " ");
+    DecodedText.require(plain, "DNSKEY records");
     var whole =
         MULTILINE.matcher(plain).replaceAll(broken -> broken.group(1).replaceAll("\\s+", " "));
     for (String line : whole.split("\n", -1)) {

@@ -2,6 +2,7 @@ package io.swarmdns.ctl.dnssec;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.ctl.outcome.CommandFailure;
@@ -66,5 +67,14 @@ class DnskeyParserTest {
             "example.org. IN DNSKEY 257 3 13 " + KEY.substring(3))) {
       assertThrows(CommandFailure.class, () -> DnskeyParser.read(ZONE, text));
     }
+  }
+
+  @Test
+  void aRecordWithInvalidBytesIsNotSkipped() {
+    var valid = "256 3 15 l02Woi0iS8Aa25FQkUd9RMzZHJpBoRQwAQEX1SxZJA4= ; B\ufffdro\n";
+    assertEquals(1, DnskeyParser.read("a.test.", valid).size());
+    var text = valid + valid.replace("l02W", "l\ufffd2W");
+    var failure = assertThrows(CommandFailure.class, () -> DnskeyParser.read("a.test.", text));
+    assertTrue(failure.lines().getFirst().contains("not valid UTF-8"));
   }
 }

@@ -1,6 +1,7 @@
 package io.swarmdns.ctl.key;
 
 import static io.swarmdns.testkit.cost.LargeInputs.text;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -54,8 +55,8 @@ final class TsigKeyFileFuzzTest {
   @MethodSource({"files", "largeFiles"})
   @FuzzTest
   void anyBytesAreReadOrReported(byte[] bytes) {
-    LinearCost.TEXT.check(bytes, () -> TsigKeyFile.read(TextFiles.decode(bytes)));
-    var file = TsigKeyFile.read(TextFiles.decode(bytes));
+    LinearCost.TEXT.check(bytes, () -> TsigKeyFile.read(decode(bytes)));
+    var file = TsigKeyFile.read(decode(bytes));
     for (var fault : file.errors()) {
       assertTrue(fault.line() > 0 && fault.line() <= bytes.length + 1);
       assertFalse(fault.message().isEmpty());
@@ -80,5 +81,9 @@ final class TsigKeyFileFuzzTest {
       assertEquals(1, read.keys().size(), written);
       assertEquals(request, read.keys().getFirst().request(), written);
     }
+  }
+
+  private static String decode(byte[] bytes) {
+    return assertDoesNotThrow(() -> TextFiles.decode(bytes));
   }
 }

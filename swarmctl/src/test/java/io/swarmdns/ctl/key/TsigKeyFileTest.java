@@ -1,5 +1,6 @@
 package io.swarmdns.ctl.key;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -15,7 +16,7 @@ class TsigKeyFileTest {
   private static final String SECRET = "btuy7UkvHVedk8PHxsMjIf89pPZzFi8HZ50HKHr9Zjw=";
 
   private static TsigKeyFile read(String text) {
-    return TsigKeyFile.read(TextFiles.decode(text.getBytes(StandardCharsets.UTF_8)));
+    return TsigKeyFile.read(decode(text.getBytes(StandardCharsets.UTF_8)));
   }
 
   private static List<String> keys(TsigKeyFile file) {
@@ -173,7 +174,7 @@ class TsigKeyFileTest {
   }
 
   private static TsigKeyFile readEncoded(String text, Charset charset) {
-    return TsigKeyFile.read(TextFiles.decode(("\ufeff" + text).getBytes(charset)));
+    return TsigKeyFile.read(decode(("\ufeff" + text).getBytes(charset)));
   }
 
   private static String bind(String name, String secret) {
@@ -237,5 +238,9 @@ class TsigKeyFileTest {
       var file = read(text);
       assertTrue(file.keys().isEmpty() && file.errors().isEmpty(), text + file);
     }
+  }
+
+  private static String decode(byte[] bytes) {
+    return assertDoesNotThrow(() -> TextFiles.decode(bytes));
   }
 }

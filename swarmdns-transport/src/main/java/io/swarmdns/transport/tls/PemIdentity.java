@@ -3,7 +3,6 @@ package io.swarmdns.transport.tls;
 import io.swarmdns.system.text.TextFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.Reader;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,7 +20,6 @@ import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
-import org.bouncycastle.util.encoders.DecoderException;
 
 /// Reads a certificate chain and its private key from PEM files.
 final class PemIdentity {
@@ -65,8 +63,8 @@ final class PemIdentity {
   }
 
   static PrivateKey privateKey(Path file) throws IOException {
-    try (Reader text = new StringReader(TextFiles.read(file));
-        PEMParser parser = new PEMParser(text)) {
+    String text = TextFiles.read(file);
+    try (PEMParser parser = new PEMParser(new StringReader(text))) {
       JcaPEMKeyConverter converter = new JcaPEMKeyConverter();
       for (Object block = parser.readObject(); block != null; block = parser.readObject()) {
         switch (block) {
@@ -79,8 +77,8 @@ final class PemIdentity {
           default -> {} // skip other blocks, such as certificates and curve parameters
         }
       }
-    } catch (DecoderException e) {
-      throw new IOException(file + " contains a PEM block that is not valid base64", e);
+    } catch (IOException e) {
+      throw new IOException(file + ": " + e.getMessage(), e);
     }
     throw new IOException(file + " contains no unencrypted private key in PEM format");
   }

@@ -2,6 +2,7 @@ package io.swarmdns.transport.tls;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.system.pki.PemBlocks;
 import io.swarmdns.system.pki.Pkcs10Request;
@@ -21,6 +22,6 @@ class PemIdentityTest {
     assertEquals("PKCS#8", PemIdentity.privateKey(file).getFormat());
     Files.writeString(file, pem.replaceFirst("\nM", "\nM\u00fc"), StandardCharsets.ISO_8859_1);
     var error = assertThrows(IOException.class, () -> PemIdentity.privateKey(file));
-    assertEquals(file + " contains a PEM block that is not valid base64", error.getMessage());
+    assertTrue(String.valueOf(error.getMessage()).startsWith(file + ": malformed PEM"));
   }
 }
