@@ -66,17 +66,20 @@ class ZoneFileConverterTest {
     assertProblems(zone.warnings(), "2 the provider's servers: ns-7.awsdns-00.com.");
   }
 
-  @ParameterizedTest
-  @CsvSource({"0", "1000"})
-  void invalidUtf16DoesNotBecomeRecordData(int commentLines) {
+  @Test
+  void invalidUtf16DoesNotBecomeRecordData() throws IOException {
+    var reason = "the text has bytes that are invalid in its encoding";
+    var failure = assertThrows(CommandFailure.class, () -> convert("a.test.", invalidUtf16(0)));
+    assertEquals(List.of("cannot read zone file export: " + reason), failure.lines());
+    // This byte is beyond the part from which the format is detected.
+    assertProblems(convert("a.test.", invalidUtf16(1000)).errors(), "0 " + reason);
+  }
+
+  private static byte[] invalidUtf16(int commentLines) {
     var text = "; a comment of some length\n".repeat(commentLines) + "www 60 TXT x\n";
     byte[] bytes = text.getBytes(StandardCharsets.UTF_16);
     bytes[bytes.length - 4] = (byte) 0xdc; // half of a surrogate pair
-    var failure = assertThrows(CommandFailure.class, () -> convert("a.test.", bytes));
-    assertEquals(
-        List.of(
-            "cannot read zone file export: the text has bytes that are invalid in its encoding"),
-        failure.lines());
+    return bytes;
   }
 
   @Test
