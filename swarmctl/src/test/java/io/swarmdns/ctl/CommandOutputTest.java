@@ -348,7 +348,7 @@ class CommandOutputTest {
         2026-09-21 14:13:20Z  local         node ns3 removed
         older entries are omitted; use --limit or --until to see them
         """,
-        cli.run("audit", "--since", "2026-01-31", "--author", "alice").out());
+        cli.run("audit", "--since", "2026-01-31Z", "--author", "alice").out());
     var request = cluster.audits.getFirst();
     assertEquals(Instant.parse("2026-01-31T00:00:00Z").toEpochMilli(), request.getFromMillis());
     assertEquals("alice", request.getAuthor());
