@@ -25,7 +25,6 @@ public final class EpochKeys {
   /// Returns a provider that reads keys from a vault and unwraps them with a recipient's identity.
   /// Only keys signed by the cluster that the identity trusts are accepted.
   public static EpochKeys of(Vault vault, BackupIdentity identity) {
-
     return new EpochKeys(epoch -> Epoch.open(vault, epoch, identity));
   }
 

@@ -183,7 +183,9 @@ class S3VersionsTest {
   /// The store cannot send its simulated time in the Date header.
   private static void retain(S3Vault vault, VersionedStore store) throws IOException {
     long now = store.nowSeconds();
-    var _ = new Retention(vault, new PlainInventory(vault), TestRetention.at(now, KEEPING), now).apply();
+    var _ =
+        new Retention(vault, new PlainInventory(vault), TestRetention.at(now, KEEPING), now)
+            .apply();
   }
 
   @Test

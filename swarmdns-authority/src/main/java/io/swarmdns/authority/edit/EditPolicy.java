@@ -8,7 +8,6 @@ import io.swarmdns.proto.Refused.Kind;
 import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
-import io.swarmdns.zone.store.EditOperation;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -124,10 +123,6 @@ record EditPolicy(GroupContents state) {
     return state.isCatalogByMetadata(edit.zone())
         && edit instanceof ZoneEditRequest.Incremental(var zone, var steps, _, _)
         && steps.stream().allMatch(step -> step.owner().equals(zone.origin()));
-  }
-
-  private static boolean writesNote(EditOperation step) {
-    return NoteKind.isNote(RestrictedSources.writtenType(step));
   }
 
   private void checkFileSource(EditSource source, ZoneEditRequest edit) throws ChangesetRefused {

@@ -418,8 +418,7 @@ record RequestTranslator(GroupContents state, EditPolicy policy) {
       finished.addZones(message);
     }
     if (state.clusterSettings().supports(Feature.DRIVEN_MOVES)) {
-      var changed =
-          proposal.results().stream().map(ZoneResult::zone).collect(Collectors.toSet());
+      var changed = proposal.results().stream().map(ZoneResult::zone).collect(Collectors.toSet());
       for (var edit : request.zones()) {
         if (!changed.contains(edit.zone())) {
           finished.addUnchangedZones(edit.zone().toString());

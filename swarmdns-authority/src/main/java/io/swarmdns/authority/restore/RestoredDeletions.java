@@ -51,11 +51,6 @@ public final class RestoredDeletions implements AutoCloseable {
     }
   }
 
-  /// The number of deleted zones that are restored.
-  public int count() {
-    return merged.all().size();
-  }
-
   /// Returns the deleted zones that can no longer be undeleted after the restore, because the
   /// merged collection exceeded the limits and their content was dropped.
   public List<ZoneId> dropped() {

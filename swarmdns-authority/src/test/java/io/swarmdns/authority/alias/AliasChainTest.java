@@ -37,7 +37,7 @@ final class AliasChainTest {
   }
 
   private static SteeringPlan plan(String address) {
-    return LuaScript.translate(RrType.A, "pickrandom({'192.0.2.1', '" + address + "'})");
+    return LuaScript.translate(RrType.A, "pickrandom({'192.0.2.1', '" + address + "'})", _ -> "");
   }
 
   private AliasChain.Result follow(Reach reach) {
@@ -110,7 +110,7 @@ final class AliasChainTest {
     steps.put(A, new AliasStep.Found(rdata("2001:db8::1"), List.of(plan("192.0.2.2"))));
     var plans = follow(Reach.PUBLIC_ONLY).plans();
     assertEquals(plan("192.0.2.2"), plans.getFirst());
-    assertEquals(List.of(new Target("2001:db8::1")), plans.getLast().defaultTargets(_ -> true));
+    assertEquals(List.of(new Target("2001:db8::1")), plans.getLast().pools().getFirst().targets());
   }
 
   @Test

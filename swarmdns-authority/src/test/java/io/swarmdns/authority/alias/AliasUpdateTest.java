@@ -62,7 +62,8 @@ final class AliasUpdateTest {
   }
 
   private static SteeringPlan plan(int port) {
-    return LuaScript.translate(RrType.A, "ifportup(" + port + ", {'192.0.2.1', '192.0.2.2'})");
+    return LuaScript.translate(
+        RrType.A, "ifportup(" + port + ", {'192.0.2.1', '192.0.2.2'})", _ -> "");
   }
 
   private void update(AliasStep step, LongFunction<Verdict> verdicts) {
@@ -137,7 +138,8 @@ final class AliasUpdateTest {
 
   @Test
   void steeredHostsKeepTheirWeightsAndTheirLastAddresses() {
-    var hosts = LuaScript.translate(RrType.CNAME, "pickwrandom({{9, 'a.test.'}, {1, 'b.test.'}})");
+    var hosts =
+        LuaScript.translate(RrType.CNAME, "pickwrandom({{9, 'a.test.'}, {1, 'b.test.'}})", _ -> "");
     var a = DomainName.parse("a.test.");
     var steps =
         new HashMap<>(
@@ -171,7 +173,8 @@ final class AliasUpdateTest {
   void aMissingResultCausesNeitherFailoverNorFailback() {
     Function<String, SteeringPlan> main =
         targets ->
-            LuaScript.translate(RrType.A, "ifportup(80, {{" + targets + "}, {'192.0.2.9'}})");
+            LuaScript.translate(
+                RrType.A, "ifportup(80, {{" + targets + "}, {'192.0.2.9'}})", _ -> "");
     var verdicts = new HashMap<>(Map.of(checks(80, "192.0.2.9"), Verdict.UP));
     LongFunction<Verdict> known = id -> verdicts.getOrDefault(Set.of(id), Verdict.PENDING);
     steer(main.apply("'192.0.2.1'"), known);

@@ -43,6 +43,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -148,7 +149,19 @@ class NameListTransferTest {
 
   private static String actualAccount(RelayedQueryResponder responder, Name name, int type) {
     byte[] message = Message.newQuery(Record.newRecord(name, type, DClass.IN)).toWire();
-    var query = new ClientQuery(message, 0, 1, 53, ClientQuery.Transport.UDP);
+    var query =
+        new ClientQuery(
+            message,
+            0,
+            1,
+            53,
+            ClientQuery.Transport.UDP,
+            /* isProven= */ false,
+            "",
+            0,
+            0,
+            Optional.empty(),
+            Optional.empty());
     var account = ((Outcome.Answer) responder.answer(List.of(query)).getFirst()).account();
     return account.getKind() + " " + account.getSkippedLabels();
   }

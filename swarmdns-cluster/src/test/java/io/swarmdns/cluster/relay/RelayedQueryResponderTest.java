@@ -18,6 +18,7 @@ import io.swarmdns.zone.store.ZoneValidator;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.DClass;
@@ -39,7 +40,19 @@ class RelayedQueryResponderTest {
 
   private static Outcome query(RelayedQueryResponder responder) throws IOException {
     var message = Message.newQuery(Record.newRecord(Name.fromString(ZONE), Type.SOA, DClass.IN));
-    var query = new ClientQuery(message.toWire(), 0, 1, 53, ClientQuery.Transport.UDP);
+    var query =
+        new ClientQuery(
+            message.toWire(),
+            0,
+            1,
+            53,
+            ClientQuery.Transport.UDP,
+            /* isProven= */ false,
+            "",
+            0,
+            0,
+            Optional.empty(),
+            Optional.empty());
     return responder.answer(List.of(query)).getFirst();
   }
 

@@ -52,21 +52,4 @@ public record ClientQuery(
       throw new IllegalArgumentException("invalid client port: " + clientPort);
     }
   }
-
-  /// Creates a query without a cookie, a region, a local address or a view.
-  public ClientQuery(
-      byte[] message, long clientHigh, long clientLow, int clientPort, Transport transport) {
-    this(
-        message,
-        clientHigh,
-        clientLow,
-        clientPort,
-        transport,
-        transport != Transport.UDP,
-        "",
-        0,
-        0,
-        Optional.empty(),
-        Optional.empty());
-  }
 }

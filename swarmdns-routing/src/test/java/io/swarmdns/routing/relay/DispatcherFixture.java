@@ -5,6 +5,7 @@ import io.swarmdns.routing.pheromone.PheromoneRouter;
 import io.swarmdns.routing.pheromone.RetryBudget;
 import io.swarmdns.routing.pheromone.RouterConstants;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
@@ -61,7 +62,19 @@ final class DispatcherFixture {
 
   void enqueue(int id, RelayReply reply) {
     byte[] message = {(byte) (id >> 8), (byte) id, 1, 2, 3};
-    var query = new ClientQuery(message, 0, 0, 53, transport);
+    var query =
+        new ClientQuery(
+            message,
+            0,
+            0,
+            53,
+            transport,
+            /* isProven= */ transport != ClientQuery.Transport.UDP,
+            "",
+            0,
+            0,
+            Optional.empty(),
+            Optional.empty());
     pendingBytes.addAndGet(PendingQuery.bytesOf(query));
     dispatcher.relay(
         new PendingQuery(

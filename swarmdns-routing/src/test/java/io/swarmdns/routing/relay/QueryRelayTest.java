@@ -22,6 +22,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -143,7 +144,17 @@ class QueryRelayTest {
 
   private static ClientQuery query(int id) {
     return new ClientQuery(
-        new byte[] {(byte) (id >> 8), (byte) id, 5}, 0, id, 53, ClientQuery.Transport.TCP);
+        new byte[] {(byte) (id >> 8), (byte) id, 5},
+        0,
+        id,
+        53,
+        ClientQuery.Transport.TCP,
+        /* isProven= */ true,
+        "",
+        0,
+        0,
+        Optional.empty(),
+        Optional.empty());
   }
 
   /// A future that completes with the answer, with an empty array if no response is due, or
@@ -205,7 +216,20 @@ class QueryRelayTest {
     var relay = relayTo(QueryRelayTest::slowNanoTime, host.peer());
     var longest = new Reply();
     relay.relay(
-        GROUP, new ClientQuery(new byte[65_535], 0, 0, 53, ClientQuery.Transport.TCP), longest);
+        GROUP,
+        new ClientQuery(
+            new byte[65_535],
+            0,
+            0,
+            53,
+            ClientQuery.Transport.TCP,
+            /* isProven= */ true,
+            "",
+            0,
+            0,
+            Optional.empty(),
+            Optional.empty()),
+        longest);
     var replies = new ArrayList<>(List.of(longest));
     for (int i = 0; i < 100; i++) {
       replies.add(relayQuery(relay, i));

@@ -156,7 +156,6 @@ final class TargetChecks {
   private void warn(
       CheckedNode node, int type, byte[] rdata, byte[] target, String what, String advice) {
     var name = DomainName.ofWire(target, 0, target.length);
-
     findings.warning(
         node.owner(),
         type,

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.name;
 
-
 /// The numbers of common record types. `RecordTable` lists all supported types.
 
 public final class RrType {

@@ -33,19 +33,6 @@ public final class LuaScript {
     this.type = type;
   }
 
-  /// Returns the plan that answers as the script does. Equal scripts yield equal plans.
-  ///
-  /// @param type the type of the records that the script returns
-  /// @throws IllegalArgumentException naming the function, option or syntax that is not supported
-  public static SteeringPlan translate(int type, String script) {
-    return translate(
-        type,
-        script,
-        _ -> {
-          throw new IllegalArgumentException("include() works only in a zone");
-        });
-  }
-
   /// Checks a script up to its first `include()`.
   public static void check(int type, String script) {
     UnaryOperator<String> includes =
@@ -63,7 +50,11 @@ public final class LuaScript {
     }
   }
 
+  /// Returns the plan that answers as the script does. Equal scripts yield equal plans.
+  ///
+  /// @param type the type of the records that the script returns
   /// @param includes returns the script for an argument of `include()`
+  /// @throws IllegalArgumentException naming the function, option or syntax that is not supported
   public static SteeringPlan translate(int type, String script, UnaryOperator<String> includes) {
     if (type != RrType.A && type != RrType.AAAA && type != RrType.CNAME) {
       throw new IllegalArgumentException(

@@ -4,8 +4,6 @@ import io.swarmdns.zone.text.RecordTypes;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongPredicate;
-import java.util.stream.Collectors;
 
 /// A steering policy together with copies of its pools. A zone stores a plan for each steered
 /// RRset, so answering needs nothing outside the zone.
@@ -107,16 +105,5 @@ public record SteeringPlan(String name, List<SteeringRule> rules, List<Pool> poo
       }
     }
     return checks;
-  }
-
-  /// Returns the targets of the default RRset of a plan with [#only] one type. Never empty. Of
-  /// several host names, the first with the highest weight is selected.
-  ///
-  /// @param healthy tests a [HealthCheck#id]
-  public List<Target> defaultTargets(LongPredicate healthy) {
-    var health =
-        new CommittedHealth(
-            checks().keySet().stream().filter(healthy::test).collect(Collectors.toSet()));
-    return health.defaultTargets(health.answering(this, rules.getLast()));
   }
 }

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.steer;
 
-
 /// The health check of one target, with everything that can affect its result.
 ///
 /// @param host the address or host name to probe

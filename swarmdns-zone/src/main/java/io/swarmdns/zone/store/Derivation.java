@@ -5,7 +5,6 @@ import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.steer.HealthCheck.Reach;
 import io.swarmdns.zone.steer.PlanCodec;
 import io.swarmdns.zone.steer.PlanParts;
-import io.swarmdns.zone.steer.SteeringPlan;
 import java.lang.ref.Reference;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,7 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
 /// The complete derived data of one name: the addresses of an ALIAS, or the plans, health and
@@ -36,22 +34,7 @@ public record Derivation(SourceRecord source, Map<Integer, RRsetData> rrsets) {
     }
   }
 
-  /// Derives a steered RRset for each record type of each plan.
-  ///
-  /// @param healthy tests the ID of a health check
-  public static Derivation steered(
-      SourceRecord source, int ttlSeconds, List<SteeringPlan> plans, LongPredicate healthy) {
-    var rrsets = new HashMap<Integer, RRsetData>();
-    for (var plan : plans) {
-      for (int type : plan.types()) {
-        var steered = SteeredRRset.of(type, ttlSeconds, plan, healthy);
-        steered.writeTo(rrsets, PlanCodec.encode(steered.plan()));
-      }
-    }
-    return new Derivation(source, rrsets);
-  }
-
-  /// Like [#steered], in the format of feature level 11, in which names share large plans.
+  /// Derives steered RRsets, in which names share large plans.
   public static Derivation shared(SourceRecord source, List<SteeredRRset> steered) {
     var rrsets = new HashMap<Integer, RRsetData>();
     steered.forEach(each ->

@@ -211,8 +211,7 @@ final class Proposer {
       @Nullable Refusal malformed,
       Consumer<ZoneDraft> resolve,
       List<ZoneStep> steps) {
-    var edit =
-        submitted instanceof ZoneChange.KeepingDynamic(var inner, _) ? inner : submitted;
+    var edit = submitted instanceof ZoneChange.KeepingDynamic(var inner, _) ? inner : submitted;
     var base = newest.of(edit.zone());
     if (base == null) {
       return noSuchZone(edit.zone());

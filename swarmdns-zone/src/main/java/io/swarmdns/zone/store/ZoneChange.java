@@ -5,7 +5,6 @@ import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /// A change to one zone, as passed to [ZoneStore#commit] or [ZoneStore#propose].
 public sealed interface ZoneChange {
@@ -89,7 +88,6 @@ public sealed interface ZoneChange {
       operations = List.copyOf(operations);
     }
   }
-
 
   /// Applies an edit in which RRsets stay dynamic if they only get a new TTL, or if their records
   /// are only disabled or enabled.

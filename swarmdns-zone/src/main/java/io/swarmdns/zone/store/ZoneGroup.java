@@ -37,7 +37,7 @@ final class ZoneGroup {
     return seconds == 0 || timers.get(zone).isConfirmedLocally() ? 0 : seconds;
   }
 
-  /// See [ZoneStore#expired].
+  /// See [ZoneStore#expiredZones].
   List<ZoneId> expiredBySilence(ZoneTable table) {
     return silentSeconds == 0
         ? List.of()

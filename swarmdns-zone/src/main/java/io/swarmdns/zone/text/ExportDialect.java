@@ -1,6 +1,5 @@
 package io.swarmdns.zone.text;
 
-
 /// The program that wrote a zone file, as far as it changes the file's meaning.
 public enum ExportDialect {
   STANDARD,

@@ -24,6 +24,7 @@ import io.swarmdns.zone.store.EditOperation;
 import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.SourceRecord;
+import io.swarmdns.zone.store.TestDerivations;
 import io.swarmdns.zone.store.ZoneChange;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.text.Prefix;
@@ -133,7 +134,7 @@ final class SteeringFixture implements AutoCloseable {
     Derivation derivation;
     try (var zone = store.lease(ZoneId.of(ORIGIN)).orElseThrow()) {
       var stored = SourceRecord.at(zone.get(), owner).orElseThrow();
-      derivation = Derivation.steered(stored, TTL, List.of(plan), id -> !downIds.contains(id));
+      derivation = TestDerivations.steered(stored, TTL, List.of(plan), id -> !downIds.contains(id));
     }
     commit(new ZoneChange.Update(ZoneId.of(ORIGIN), List.of(derivation.operation())));
   }

@@ -31,6 +31,7 @@ import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.SteeredRRset;
+import io.swarmdns.zone.store.TestDerivations;
 import io.swarmdns.zone.store.ZoneChange;
 import io.swarmdns.zone.store.ZoneSigner;
 import io.swarmdns.zone.store.ZoneStore;
@@ -173,7 +174,7 @@ class DerivedDataTest {
   @Test
   void hostNameTargetsNeedANameWithoutOtherRecords() {
     edit(set("www TXT a"));
-    var cname = Derivation.steered(source(WWW), 30, List.of(plan("a.example")), _ -> true);
+    var cname = TestDerivations.steered(source(WWW), 30, List.of(plan("a.example")), _ -> true);
     assertTrue(cname.conflict(zone(), lookup).isPresent());
     assertRefused(
         new ZoneChange.Update(ZoneId.of(ORIGIN), List.of(cname.operation())), "has other records");
@@ -334,7 +335,7 @@ class DerivedDataTest {
   private Derivation derivation(DomainName owner, String... healthy) {
     var ids = Stream.of(healthy).map(host -> CHECK.id(new Target(host))).toList();
     var plan = plan("192.0.2.1", "192.0.2.2", "192.0.2.3");
-    return Derivation.steered(source(owner), 30, List.of(plan), ids::contains);
+    return TestDerivations.steered(source(owner), 30, List.of(plan), ids::contains);
   }
 
   private Derivation steer(DomainName owner, String... healthy) {

@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.steer.HealthCheck.Timing;
-import io.swarmdns.zone.store.Derivation;
 import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.SourceRecord;
+import io.swarmdns.zone.store.TestDerivations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -39,12 +39,13 @@ final class LuaScriptTest {
   }
 
   private static HealthCheck check(String script) {
-    return LuaScript.translate(RrType.A, script).pools().getFirst().check().orElseThrow();
+    return LuaScript.translate(RrType.A, script, _ -> "").pools().getFirst().check().orElseThrow();
   }
 
   private static void assertRejected(int type, String script, String reason) {
     var failure =
-        assertThrows(IllegalArgumentException.class, () -> LuaScript.translate(type, script));
+        assertThrows(
+            IllegalArgumentException.class, () -> LuaScript.translate(type, script, _ -> ""));
     assertTrue(String.valueOf(failure.getMessage()).contains(reason), failure.getMessage());
   }
 
@@ -71,7 +72,7 @@ final class LuaScriptTest {
           ;if country({'de', 'fr'}) or country('us') and region('ca') then return '::1' end return '::2' | (country=DE,FR or (country=US and subdivision=CA)): ALL ::1; default: ALL ::2
           """)
   void supportedScriptsBecomeRules(String script, String rules) {
-    assertEquals(rules, describe(LuaScript.translate(RrType.AAAA, script)));
+    assertEquals(rules, describe(LuaScript.translate(RrType.AAAA, script, _ -> "")));
   }
 
   @ParameterizedTest
@@ -83,7 +84,6 @@ final class LuaScriptTest {
           pickclosest({'::1'})                                | pickclosest() is not supported
           ;if asnum(1) then return '::1' end return '::2'     | asnum() is not supported
           pickrandom(pickwrandom({{1, '::1'}}))               | not a call of pickwrandom()
-          ;include('config') return '::1'                     | include() works only in a zone
           ;local a = '::1' return b                           | 'b' is not supported
           ;if not country('de') then return '::1' end         | 'not' is not supported
           ;if countryCode() == 'de' then return '::1' end     | '==' is not supported
@@ -117,7 +117,7 @@ final class LuaScriptTest {
 
   @Test
   void onlyAddressesAndSingleCnamesAreSupported() {
-    var plan = LuaScript.translate(RrType.CNAME, "pickrandom({'a.test', 'b.test.'})");
+    var plan = LuaScript.translate(RrType.CNAME, "pickrandom({'a.test', 'b.test.'})", _ -> "");
     assertEquals("default: WEIGHTED a.test. b.test.", describe(plan));
     assertRejected(RrType.CNAME, "{'a.test', 'b.test'}", "only one target");
     assertRejected(RrType.CNAME, "ifportup(1, {'a.test'})", "returns addresses");
@@ -144,7 +144,7 @@ final class LuaScriptTest {
   @Test
   void theBackupSelectorAppliesOnlyIfAllAddressesAreDown() {
     var script = "ifportup(1, {{'192.0.2.1', '192.0.2.2'}, {'192.0.2.3'}}, {backupSelector='all'})";
-    var plan = LuaScript.translate(RrType.A, script);
+    var plan = LuaScript.translate(RrType.A, script, _ -> "");
     var second = check(script).id(new Target("192.0.2.3"));
     assertEquals(2, defaultRecords(plan, _ -> false));
     assertEquals(1, defaultRecords(plan, id -> id == second));
@@ -153,7 +153,7 @@ final class LuaScriptTest {
   private static int defaultRecords(SteeringPlan plan, LongPredicate healthy) {
     var data = new RRsetData(60, List.of(new byte[] {0, RrType.A, 0}));
     var source = new SourceRecord(DomainName.ROOT, RrType.LUA, data, HealthCheck.Reach.ANY);
-    var rrsets = Derivation.steered(source, 60, List.of(plan), healthy).rrsets();
+    var rrsets = TestDerivations.steered(source, 60, List.of(plan), healthy).rrsets();
     return Objects.requireNonNull(rrsets.get(RrType.A)).records().size();
   }
 
@@ -187,14 +187,14 @@ final class LuaScriptTest {
   @Test
   void constantsAndIncludesEqualTheirValues() {
     assertEquals(
-        LuaScript.translate(RrType.A, "pickwhashed({{1, '192.0.2.1'}, {1, '192.0.2.2'}})"),
+        LuaScript.translate(RrType.A, "pickwhashed({{1, '192.0.2.1'}, {1, '192.0.2.2'}})", _ -> ""),
         LuaScript.translate(
             RrType.A,
             ";include('config') local web = {first, '192.0.2.2'}; return pickhashed(web)",
             _ -> "first = '192.0.2.1'"));
     assertEquals(
-        LuaScript.translate(RrType.A, "{'192.0.2.1', '192.0.2.2'}"),
-        LuaScript.translate(RrType.A, "all({'192.0.2.1', '192.0.2.2'})"));
+        LuaScript.translate(RrType.A, "{'192.0.2.1', '192.0.2.2'}", _ -> ""),
+        LuaScript.translate(RrType.A, "all({'192.0.2.1', '192.0.2.2'})", _ -> ""));
   }
 
   @Test

@@ -100,7 +100,7 @@ final class RandomLuaScriptTest {
     var random = new Random(seed);
     for (int round = 0; round < 50; round++) {
       var script = script(random);
-      var plan = LuaScript.translate(RrType.A, script.text);
+      var plan = LuaScript.translate(RrType.A, script.text, _ -> "");
       for (int bits = 0; bits < 16; bits++) {
         var client = new Client(bits & 1, bits >> 1 & 1, bits >> 2 & 1, bits >> 3);
         long branch = script.branches.stream().takeWhile(each -> !each.test(client)).count();
@@ -124,7 +124,8 @@ final class RandomLuaScriptTest {
       text.delete(at, at + random.nextInt(4));
       text.insert(at, characters.charAt(random.nextInt(characters.length())));
       try {
-        assertEquals(List.of(RrType.A), LuaScript.translate(RrType.A, text.toString()).types());
+        assertEquals(
+            List.of(RrType.A), LuaScript.translate(RrType.A, text.toString(), _ -> "").types());
       } catch (IllegalArgumentException e) {
         assertTrue(
             String.valueOf(e.getMessage()).startsWith("cannot translate"),

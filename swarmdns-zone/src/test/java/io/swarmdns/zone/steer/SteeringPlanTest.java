@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +33,9 @@ class SteeringPlanTest {
 
   private static List<String> defaults(SteeringPlan plan, String... healthy) {
     var ids = Stream.of(healthy).map(host -> CHECK.id(new Target(host))).toList();
-    return plan.defaultTargets(ids::contains).stream().map(Target::host).toList();
+    var health = new CommittedHealth(Set.copyOf(ids));
+    var pool = health.answering(plan, plan.rules().getLast());
+    return health.defaultTargets(pool).stream().map(Target::host).toList();
   }
 
   @Test
