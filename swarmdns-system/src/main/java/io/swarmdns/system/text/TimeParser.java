@@ -10,6 +10,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.ResolverStyle;
+import java.time.temporal.ChronoUnit;
 import java.time.temporal.TemporalQueries;
 import java.util.List;
 import java.util.Locale;
@@ -100,7 +101,8 @@ public record TimeParser(Instant now, Function<Instant, ZoneOffset> localZone) {
   /// because zone histories show only whole seconds.
   public Instant pastInclusive(String text) {
     var time = past(text);
-    return time.getNano() == 0 && !text.contains(".") ? time.plusMillis(999) : time;
+    boolean isWholeSecond = time.equals(time.truncatedTo(ChronoUnit.SECONDS));
+    return isWholeSecond && !text.contains(".") ? time.plusMillis(999) : time;
   }
 
   /// Parses a date with an optional time. The offset is required unless local time is UTC: output

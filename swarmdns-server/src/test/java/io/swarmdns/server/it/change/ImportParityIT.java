@@ -13,6 +13,7 @@ import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -128,6 +129,7 @@ final class ImportParityIT {
           Entry.MERGE,
           Entry.PAGE_MERGE);
       assertErrorsNameTheLinesOfTheRequest();
+      assertInvalidUtf16IsRefused();
       assertTheDefaultNameServersAreUsed();
       assertTheDoctorFindsForeignNameServers();
     }
@@ -157,6 +159,13 @@ final class ImportParityIT {
     assertTrue(report.contains("old.test. (old.example.net.) lead to no node and"), report);
     assertTrue(report.contains("typo.test. (ns.typo.test.) lead to no node and"), report);
     assertFalse(report.contains("(ns.node.test.)") || report.contains("(ns.example.net.)"), report);
+  }
+
+  private void assertInvalidUtf16IsRefused() throws Exception {
+    var body = HttpRequest.BodyPublishers.ofByteArray(HexFormat.of().parseHex("feff0061dc000061"));
+    var response = ApiClient.send(api.request("PUT zones/bad.test/import").PUT(body));
+    assertEquals(422, response.statusCode(), response::body);
+    assertTrue(response.body().contains("invalid in its encoding"), response::body);
   }
 
   private void assertErrorsNameTheLinesOfTheRequest() throws Exception {
