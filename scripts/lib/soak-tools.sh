@@ -6,6 +6,8 @@
 
 # shellcheck disable=SC2034 # used by the scripts that source this file
 readonly LAST_RELEASE=791feb86 # 0.4.0
+# shellcheck disable=SC2034
+readonly RELEASED_CLUSTERS=$PWD/swarmdns-server/src/test/resources/released/clusters
 readonly THIS_BUILD=$PWD/target/soak/this
 readonly OTHER_BUILD=$PWD/target/soak/other
 
@@ -26,17 +28,26 @@ build_release() {
   rm -rf "$worktree"
   git worktree prune
   git worktree add --detach "$worktree" "$commit" > /dev/null
+  # Releases below feature level 10 have no quick build: they always run the static analysis, and produce an archive.
+  sed -i '/<arg>-Xplugin:ErrorProne/d' "$worktree/pom.xml"
   (cd "$worktree" && maven -q -Dquick -pl swarmdns-dist -am package -Dmaven.test.skip=true)
-  tar -C "$worktree/${DISTRIBUTION%/*}" -czf "$archive.new" "${DISTRIBUTION##*/}"
+  if [ -d "$worktree/$DISTRIBUTION" ]; then
+    tar -C "$worktree/${DISTRIBUTION%/*}" -czf "$archive.new" "${DISTRIBUTION##*/}"
+  else
+    cp "$worktree"/swarmdns-dist/target/swarmdns-*.tar.gz "$archive.new"
+  fi
   mv "$archive.new" "$archive"
   git worktree remove --force "$worktree"
 }
 
-unpack_other_build() {
-  rm -rf "$OTHER_BUILD"
-  mkdir -p "$OTHER_BUILD"
-  tar -xzf "$1" -C "$OTHER_BUILD" --strip-components=1
+# unpack_build ARCHIVE DIRECTORY
+unpack_build() {
+  rm -rf "$2"
+  mkdir -p "$2"
+  tar -xzf "$1" -C "$2" --strip-components=1 --no-same-owner
 }
+
+unpack_other_build() { unpack_build "$1" "$OTHER_BUILD"; }
 
 install_this_build() {
   require_build_tools
