@@ -188,14 +188,15 @@ public final class AgingCluster implements AutoCloseable {
     nodes.forEach(TestNode::close);
   }
 
-  /// Restarts the nodes with the build under test, one at a time.
+  /// Stops all nodes, and starts them with the build under test. A rolling upgrade is supported
+  /// only from the previous release.
   public void upgrade() throws Exception {
     install = JavaProgram.INSTALL;
     for (var node : nodes) {
       node.stop();
       node.runWith(install, clock(node).environment());
-      startAll();
     }
+    startAll();
   }
 
   public void replaceIssuer() throws Exception {
