@@ -50,27 +50,15 @@ class ReleasedWitnessIT {
       var first = new ReleasedData(cluster, cluster.first);
       var second = new ReleasedData(cluster, cluster.second);
       var backupFiles = backupFiles(cluster);
-      cluster.start(cluster.first, cluster.second);
-      first.awaitLevel(FeatureLevel.FLOOR);
-      first.add("before");
-
-      cluster.startWitnessWith(Path.of(build));
-      cluster.await("the witness has joined gossip", () -> seesTheWitness(first));
-      cluster.await("a critical problem names the witness", () -> namesTheWitness(first));
+      returnTheWitness(cluster, build);
       first.add("beside");
       assertPrimaryNodesLead(cluster);
 
-      // The witness has entries that the second node lacks, so only the witness can be elected.
-      cluster.second.stop();
-      first.add("behind");
-      cluster.first.stop();
-      cluster.second.start();
-      cluster.await("the second node is ready", cluster.second::isReady);
-      second.add("handover");
-      assertPrimaryNodesLead(cluster);
-
+      leaveTheWitnessAhead(cluster);
       cluster.first.start();
-      cluster.await("the first node is ready", cluster.first::isReady);
+      cluster.await(
+          "both primary nodes are ready",
+          () -> cluster.first.isReady() && cluster.second.isReady());
       first.add("together");
       cluster.await("a critical problem names the witness", () -> namesTheWitness(first));
       assertEquals(FeatureLevel.FLOOR, first.level());
@@ -82,7 +70,7 @@ class ReleasedWitnessIT {
       first.add("after");
       for (var data : List.of(first, second)) {
         data.assertPreserved();
-        for (var label : List.of("before", "beside", "behind", "handover", "together", "after")) {
+        for (var label : List.of("before", "beside", "behind", "together", "after")) {
           data.assertServes(label);
         }
       }
@@ -90,10 +78,37 @@ class ReleasedWitnessIT {
     }
   }
 
-  private static boolean seesTheWitness(ReleasedData data) throws IOException {
-    var witness = data.cluster().witness;
-    var message = "member %s at %s:7531 is alive".formatted(witness.name(), witness.address());
-    return Files.readString(data.node().log()).contains(message);
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("releases")
+  void anOldWitnessHandsOverToALaggingPrimaryNode(String fixture, String build) throws Exception {
+    try (var cluster = new ReleasedCluster(fixture)) {
+      returnTheWitness(cluster, build);
+      leaveTheWitnessAhead(cluster);
+
+      cluster.await("the second node is ready", cluster.second::isReady);
+      var second = new ReleasedData(cluster, cluster.second);
+      second.add("handover");
+      second.assertServes("behind");
+      assertPrimaryNodesLead(cluster);
+    }
+  }
+
+  private static void returnTheWitness(ReleasedCluster cluster, String build) throws Exception {
+    var first = new ReleasedData(cluster, cluster.first);
+    cluster.start(cluster.first, cluster.second);
+    first.awaitLevel(FeatureLevel.FLOOR);
+    first.add("before");
+    cluster.startWitnessWith(Path.of(build));
+    cluster.await("a critical problem names the witness", () -> namesTheWitness(first));
+  }
+
+  /// Leaves the second node alone with the witness. The witness has entries that the second node
+  /// lacks, so only the witness can be elected.
+  private static void leaveTheWitnessAhead(ReleasedCluster cluster) throws Exception {
+    cluster.second.stop();
+    new ReleasedData(cluster, cluster.first).add("behind");
+    cluster.first.stop();
+    cluster.second.start();
   }
 
   private static boolean namesTheWitness(ReleasedData data) {
