@@ -164,7 +164,7 @@ test("a reader sees the settings, but no button that changes them", async () => 
   const { secret } = await api("POST", "api-keys", { name: "reader", level: "READER" });
   const reader = await browser.newPage();
   await reader.addInitScript((key) => sessionStorage.setItem("swarmdns-session", key), secret);
-  await reader.goto(`${NODE}/#/zone-settings?name=daily.example`);
+  await reader.goto(`${NODE}/#/zone?name=daily.example&tab=settings`);
   await see("127.0.0.0/8", reader);
   const buttons = reader.locator(".story button:enabled");
   assert.deepEqual(await buttons.allTextContents(), ["Audit log"]);

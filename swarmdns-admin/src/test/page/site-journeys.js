@@ -46,7 +46,7 @@ test("an address is found on a phone screen in dark mode", async () => {
     ["zones", "customer-0.test"],
     ["swarm", "Routes"],
     ["keys", "API keys"],
-    ["zone-settings?name=example.org", "Privacy"],
+    ["zone?name=example.org&tab=settings", "Privacy"],
     ["views", "10.0.0.0/8"],
     ["audit", "API key setup"],
     ["backups", "Latest backups"],

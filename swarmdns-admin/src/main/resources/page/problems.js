@@ -71,21 +71,12 @@ function messageOf(problem) {
 }
 
 /**
- * Returns nothing if the message already contains the remedy.
- * @param {Problem} problem
- */
-function remedyOf({ message, remedy }) {
-  const letters = (/** @type {string} */ text) => text.toLowerCase().replace(/\W/g, "");
-  return letters(message).includes(letters(remedy)) ? "" : sentence(remedy);
-}
-
-/**
  * Returns the message and the remedy as sentences, with their commands in a monospaced font. Omits the final dot of a
  * name before a colon or a comma.
  * @param {Problem} problem
  */
 export function problemSentences(problem) {
-  const text = [messageOf(problem), remedyOf(problem)]
+  const text = [messageOf(problem), sentence(problem.remedy)]
     .filter(Boolean)
     .map((each) => each.replace(/\.?$/, "."))
     .join(" ")

@@ -92,7 +92,6 @@ const BUTTONS = [
   [/hide them with: swarmctl record delete .*/, "delete them in that view"],
   [/create it with:? swarmctl view create.*/, "create it under Views"],
   [/create it with:? swarmctl pool create.*/, "create it under Steering"],
-  [/; see swarmctl pool force --help/, ""],
   [
     /Set the state to auto with swarmctl pool force( POOL TARGET auto)?/,
     "Click Set state under Steering, and let the health check decide",
@@ -104,8 +103,8 @@ const BUTTONS = [
 
 /** Quoted record data stays as it is. */
 const withButton = (advice, [command, click]) =>
-  advice.replace(new RegExp(`"[^"]*"|${command.source}`, "g"), (text) =>
-    text.startsWith('"') ? text : text.replace(command, click),
+  advice.replace(new RegExp(`"[^"]*"|${command.source}`, "gi"), (text) =>
+    text.startsWith('"') ? text : text.replace(new RegExp(command, "i"), click),
   );
 
 const withButtons = (advice) => BUTTONS.reduce(withButton, advice);

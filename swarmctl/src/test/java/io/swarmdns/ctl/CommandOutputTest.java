@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.proto.ClusterProblem;
+import io.swarmdns.proto.ClusterVerdict;
 import io.swarmdns.proto.FailureTolerance;
 import io.swarmdns.proto.FailureTolerance.Verdict;
 import io.swarmdns.proto.NodeMetadata;
@@ -67,7 +68,19 @@ class CommandOutputTest {
                 .setLiveness(NodeStatus.Liveness.SILENT)
                 .setLastHeardMillisAgo(65_000)
                 .setDigestDiffers(true))
-        .addWarnings("backup-2 is silent\u001b[31m: look at it")
+        .setFeatureLevel(14)
+        .setVerdict(
+            ClusterVerdict.newBuilder()
+                .setEditable(true)
+                .setService("Zones can be changed.")
+                .setTolerance("It is unknown whether a node may fail."))
+        .setFailureTolerance(FailureTolerance.newBuilder().setReason("no report"))
+        .addProblems(
+            ClusterProblem.newBuilder()
+                .setSeverity(ClusterProblem.Severity.WARNING)
+                .setMessage("backup-2 is silent\u001b[31m")
+                .setRemedy("Start it"))
+        .addWarnings("backup-2 is silent\u001b[31m. Start it")
         .build();
   }
 
@@ -99,15 +112,16 @@ class CommandOutputTest {
     assertEquals(
         """
         Zones can be changed.
-        It is unknown whether a node may fail: ns1 runs an earlier version.
+        It is unknown whether a node may fail.
 
-        warning   backup-2 is silent\\x1b[31m: look at it
+        warning   backup-2 is silent\\x1b[31m. Start it
 
         CLUSTER ID:     00112233445566778899aabbccddeeff
         REPORTED BY:    ns1
         LEADER:         ns1
         TERM:           3
         COMMIT INDEX:   120
+        FEATURE LEVEL:  14
         VOTERS:         1
         DESIRED VOTERS: 3
         ZONES:          2
@@ -173,46 +187,12 @@ class CommandOutputTest {
   }
 
   @Test
-  void anOlderNodeDoesNotAppearToHaveNoPendingSteps() {
-    var run = cli.run("zone", "list", "--pending");
-    assertEquals(1, run.code());
-    assertTrue(run.err().contains("node ns1 runs an earlier version"), run.err());
-  }
-
-  @Test
   void theVerdictOfTheNodeIsShownUnchanged() {
     var status = status().toBuilder();
     status.getVerdictBuilder().setUnreachable("One").setService("Two.").setTolerance("Three.");
     cluster.status = status.build();
     assertVerdict("One. Two.", "false");
     assertEquals("Three.", cli.run("status").out().lines().toList().get(1));
-  }
-
-  @Test
-  void anOlderNodeDoesNotPromiseChangesInEveryZone() {
-    var limited = "Only some zones can be changed.";
-    cluster.status = status().toBuilder().addStalledGroups(2).build();
-    assertVerdict(limited, "true");
-    cluster.status = status().toBuilder().addGroupsWithoutLeader(2).build();
-    assertVerdict(limited, "true");
-    var sealed = status().toBuilder();
-    sealed.addProblemsBuilder().setCode("key-seal");
-    cluster.status = sealed.build();
-    assertVerdict(limited, "true");
-  }
-
-  @Test
-  void anOlderNodeWithoutAWorkingLeaderPromisesNoChanges() {
-    var leaderless = status().toBuilder().clearLeader();
-    leaderless.getNodesBuilder(0).setVote(NodeStatus.Vote.VOTER);
-    var silent = status().toBuilder();
-    silent.getNodesBuilder(0).setLiveness(NodeStatus.Liveness.SILENT);
-    var full = status().toBuilder();
-    full.getNodesBuilder(0).getMetadataBuilder().setDiskFull(true);
-    for (var status : List.of(leaderless, silent, full, status().toBuilder().addStalledGroups(0))) {
-      cluster.status = status.build();
-      assertVerdict("ns1 cannot accept changes.", "false");
-    }
   }
 
   private void assertVerdict(String firstLine, String editable) {
@@ -243,16 +223,16 @@ class CommandOutputTest {
         run.out()
             .startsWith(
                 "{\"swarm\":\"00112233445566778899aabbccddeeff\",\"asked_node\":\"ns1\","
-                    + "\"leader\":\"ns1\",\"term\":3,\"committed_index\":120,\"voters\":1,"
+                    + "\"leader\":\"ns1\",\"term\":3,\"committed_index\":120,\"feature_level\":14,\"voters\":1,"
                     + "\"wanted_voters\":3,\"zones\":2,\"records\":3,\"expired_zones\":0,\"editable\":true,"
                     + "\"any_node_may_fail\":null,"
-                    + "\"any_node_may_fail_reason\":\"ns1 runs an earlier version\","
+                    + "\"any_node_may_fail_reason\":\"no report\","
                     + "\"nodes\":[{\"node\":\"ns1\","
                     + "\"role\":\"primary\",\"region\":\"eu-west\",\"phase\":\"ready\","
                     + "\"vote\":\"leader\",\"applied_index\":120,\"lag\":0,\"alive\":true,"),
         run.out());
     assertTrue(
-        run.out().endsWith("\"warnings\":[\"backup-2 is silent\\u001b[31m: look at it\"]}\n"),
+        run.out().endsWith("\"warnings\":[\"backup-2 is silent\\u001b[31m. Start it\"]}\n"),
         run.out());
     assertEquals(0, run.code());
   }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import io.swarmdns.convert.SkeletonText;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.Done;
@@ -18,6 +19,7 @@ import io.swarmdns.proto.NodeRequest;
 import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.TextProblem;
+import io.swarmdns.proto.ZoneDefaults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -432,7 +434,10 @@ class EditCommandsTest {
         ns1 A 192.0.2.1
         ns1 AAAA 2001:db8::1
         """,
-        cluster.changesets.getFirst().getZones(0).getCreate().getText());
+        SkeletonText.of(
+            "example.com.",
+            cluster.changesets.getFirst().getZones(0).getCreate().getSkeleton(),
+            ZoneDefaults.getDefaultInstance()));
     assertEquals(2, cli.run("zone", "create", "example.com").code());
   }
 
@@ -764,7 +769,7 @@ class EditCommandsTest {
   }
 
   @Test
-  void onlyAnOlderNodeListsRecordsWithoutTheirTimedChanges() {
+  void recordsAreNotListedWithoutTheirTimedChanges() {
     assertEquals(0, cli.run("record", "list", "example.org").code());
     cluster.timedChangeError = Status.RESOURCE_EXHAUSTED;
     assertEquals(1, cli.run("record", "list", "example.org").code());

@@ -20,14 +20,20 @@ import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.GetSocketsRequest;
+import io.swarmdns.proto.GetZoneDefaultsRequest;
 import io.swarmdns.proto.HistoryEntry;
 import io.swarmdns.proto.HistoryReply;
 import io.swarmdns.proto.HistoryRequest;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.ImportRequest;
 import io.swarmdns.proto.IssuerStatus;
+import io.swarmdns.proto.ListCatalogsReply;
+import io.swarmdns.proto.ListCatalogsRequest;
 import io.swarmdns.proto.ListDeletedZonesReply;
 import io.swarmdns.proto.ListDeletedZonesRequest;
+import io.swarmdns.proto.ListPoolsReply;
+import io.swarmdns.proto.ListSteeringPoliciesReply;
+import io.swarmdns.proto.ListSteeringRequest;
 import io.swarmdns.proto.ListTimedChangesRequest;
 import io.swarmdns.proto.ListZonesReply;
 import io.swarmdns.proto.ListZonesRequest;
@@ -48,6 +54,7 @@ import io.swarmdns.proto.TextPiece;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.TimedChangeList;
 import io.swarmdns.proto.Wait;
+import io.swarmdns.proto.ZoneDefaults;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZonePiece;
@@ -115,20 +122,50 @@ final class FakeAdminService extends AdminGrpc.AdminImplBase {
 
   Consumer<FakeAdminService> afterPlan = swarm -> {};
 
-  /// The errors of the next reads. Later reads fail as on a node that lacks the call.
+  /// The errors of the next reads. Later reads return no RRsets.
   final Queue<Status> readErrors = new ConcurrentLinkedQueue<>();
 
-  Status timedChangeError = Status.UNIMPLEMENTED;
+  Status timedChangeError = Status.OK;
 
   @Override
   public void listTimedChanges(
       ListTimedChangesRequest request, StreamObserver<TimedChangeList> to) {
-    to.onError(timedChangeError.asException());
+    if (timedChangeError.isOk()) {
+      respond(to, TimedChangeList.getDefaultInstance());
+    } else {
+      to.onError(timedChangeError.asException());
+    }
   }
 
   @Override
   public void readZone(ReadZoneRequest request, StreamObserver<ZonePiece> to) {
-    to.onError(Objects.requireNonNullElse(readErrors.poll(), Status.UNIMPLEMENTED).asException());
+    var error = readErrors.poll();
+    if (error == null) {
+      to.onCompleted();
+    } else {
+      to.onError(error.asException());
+    }
+  }
+
+  @Override
+  public void getZoneDefaults(GetZoneDefaultsRequest request, StreamObserver<ZoneDefaults> to) {
+    respond(to, ZoneDefaults.getDefaultInstance());
+  }
+
+  @Override
+  public void listCatalogs(ListCatalogsRequest request, StreamObserver<ListCatalogsReply> to) {
+    respond(to, ListCatalogsReply.getDefaultInstance());
+  }
+
+  @Override
+  public void listPools(ListSteeringRequest request, StreamObserver<ListPoolsReply> to) {
+    respond(to, ListPoolsReply.getDefaultInstance());
+  }
+
+  @Override
+  public void listSteeringPolicies(
+      ListSteeringRequest request, StreamObserver<ListSteeringPoliciesReply> to) {
+    respond(to, ListSteeringPoliciesReply.getDefaultInstance());
   }
 
   void zone(String origin, int serial, String... lines) {

@@ -147,10 +147,7 @@ class ImportViewsCommandTest {
 
     @Override
     public void setZonePrivacy(ZonePrivacyRequest request, StreamObserver<ZonePrivacyReply> to) {
-      change(
-          request.getCheckOnly() ? "check" : "private " + request.getOrigin(),
-          to,
-          ZonePrivacyReply.getDefaultInstance());
+      change("private " + request.getOrigin(), to, ZonePrivacyReply.getDefaultInstance());
     }
 
     @Override
@@ -238,7 +235,6 @@ class ImportViewsCommandTest {
         plan.contains("create view office for key k., 10.0.0.0/8, also serving shared."), plan);
     assertEquals(
         List.of(
-            "check",
             "view office [shared.]",
             "zone z..office k.",
             "private zone corp..office k.",
@@ -261,7 +257,7 @@ class ImportViewsCommandTest {
   void noZoneIsCreatedIfAViewFails() throws IOException {
     cluster.rejected = "view";
     importBind(TWO_VIEWS, 1);
-    assertEquals(List.of("check"), cluster.done);
+    assertEquals(List.of(), cluster.done);
   }
 
   @Test
@@ -282,7 +278,7 @@ class ImportViewsCommandTest {
   void aNewFirstViewPrecedesTheViewsOfAnEarlierImport() throws IOException {
     cluster.views.addViewsBuilder().getViewBuilder().setName("office");
     importBind("view guests { match-clients { 10.9/16; }; };" + TWO_VIEWS, 0);
-    assertEquals(List.of("view guests []", "view office [shared.]"), cluster.done.subList(1, 3));
+    assertEquals(List.of("view guests []", "view office [shared.]"), cluster.done.subList(0, 2));
   }
 
   @Test
@@ -290,7 +286,7 @@ class ImportViewsCommandTest {
     cluster.views.addViewsBuilder().getViewBuilder().setName("office");
     cluster.zones.addZonesBuilder().setOrigin("secret..office");
     assertTrue(importBind(TWO_VIEWS, 2).contains("would change who gets secret..office"));
-    assertEquals(List.of("check"), cluster.done);
+    assertEquals(List.of(), cluster.done);
   }
 
   @ParameterizedTest
@@ -336,30 +332,21 @@ class ImportViewsCommandTest {
     importBind("zone corp { type primary; allow-query { !key k; 10/8; }; };", 0);
     assertEquals(
         List.of("except QUERY [corp.] [10.0.0.0/8] [k.]", "grant QUERY [corp.] [10.0.0.0/8] []"),
-        cluster.done.subList(2, 4));
+        cluster.done.subList(1, 3));
   }
 
   @Test
   void anExistingSecondaryZoneIsMadePrivate() throws IOException {
     cluster.zones.addZonesBuilder().setOrigin("corp.").addPrimaries("192.0.2.1:53");
     importBind(PRIVATE_ZONE, 0);
-    assertEquals(
-        List.of("check", "private corp.", "grant QUERY [corp.] [10.0.0.0/8] []"), cluster.done);
+    assertEquals(List.of("private corp.", "grant QUERY [corp.] [10.0.0.0/8] []"), cluster.done);
   }
 
   @Test
   void anExistingPublicPrimaryZoneIsReported() throws IOException {
     cluster.zones.addZonesBuilder().setOrigin("corp.");
     assertTrue(importBind(PRIVATE_ZONE, 1, "--strict").contains("zone set ZONE --private"));
-    assertEquals(List.of("check"), cluster.done);
-  }
-
-  @Test
-  void aClusterWithAnOlderNodeGetsOnlyThePublicZones() throws IOException {
-    cluster.rejected = "check";
-    var plan = importBind(PRIVATE_ZONE + "zone z { type primary; };", 0);
-    assertTrue(plan.contains("the zone must be private, which the cluster refuses"), plan);
-    assertEquals(List.of("zone z."), cluster.done);
+    assertEquals(List.of(), cluster.done);
   }
 
   @Test
@@ -392,8 +379,7 @@ class ImportViewsCommandTest {
     var plan = importFile("knot.conf", text, 0, "--from", "192.0.2.1");
     assertTrue(plan.contains("mod-queryacl restricts queries by the server's address"), plan);
     assertTrue(plan.contains("the nodes must query the SOA record"), plan);
-    assertEquals(
-        List.of("check", "private zone lab.", "grant QUERY [lab.] [10.0.0.0/8] []"), cluster.done);
+    assertEquals(List.of("private zone lab.", "grant QUERY [lab.] [10.0.0.0/8] []"), cluster.done);
   }
 
   @Test
@@ -401,7 +387,6 @@ class ImportViewsCommandTest {
     var text =
         "zone:\n name: lab\n allow-query: 10.0.0.0/7 NOKEY\n allow-query: 11.0.0.0/8 BLOCKED";
     importFile("nsd.conf", text, 0, "--from", "192.0.2.1");
-    assertEquals(
-        List.of("check", "private zone lab.", "grant QUERY [lab.] [10.0.0.0/8] []"), cluster.done);
+    assertEquals(List.of("private zone lab.", "grant QUERY [lab.] [10.0.0.0/8] []"), cluster.done);
   }
 }

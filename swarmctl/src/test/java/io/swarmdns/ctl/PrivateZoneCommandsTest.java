@@ -12,7 +12,6 @@ import io.swarmdns.proto.ImportRequest;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZonePrivacyReply;
 import io.swarmdns.proto.ZonePrivacyRequest;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -66,30 +65,6 @@ class PrivateZoneCommandsTest {
   @AfterEach
   void stop() {
     server.close();
-  }
-
-  @Test
-  void anOlderNodeIsNotAskedToCreateAPrivateZone() {
-    node.isOld = true;
-
-    var run = cli.run("zone", "create", "corp.", "--private", "--ns", "ns.example.net.");
-
-    assertEquals(1, run.code());
-    assertTrue(run.err().contains("older version"), run.err());
-    assertEquals(List.of(), node.edits);
-  }
-
-  @Test
-  void anOlderNodeIsNotAskedToImportAPrivateZone() throws Exception {
-    node.isOld = true;
-    var file =
-        Files.writeString(
-            directory.resolve("corp.zone"), "@ 60 SOA ns h 1 1 1 1 1\n@ 60 NS ns.example.\n");
-
-    var run = cli.run("zone", "import", file.toString(), "--private");
-
-    assertEquals(1, run.code());
-    assertTrue(run.err().contains("older version"), run.err());
   }
 
   @Test

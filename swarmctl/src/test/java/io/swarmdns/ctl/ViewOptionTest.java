@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.ctl.command.ProcessContext;
 import io.swarmdns.proto.ImportHeader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -92,28 +91,6 @@ class ViewOptionTest {
   }
 
   @Test
-  void applyCreatesAPrivateZoneFirstEvenIfAnOlderNodeDoesNotReportIt() throws Exception {
-    var soa = "@ 60 SOA ns. h. 1 1 1 1 1\n";
-    Files.writeString(directory.resolve("a.test.zone"), "; $PRIVATE\n" + soa);
-    Files.writeString(directory.resolve("b.a.test.zone"), soa + "$private ; internal\r\n");
-    Files.writeString(directory.resolve("c.a.test.zone"), "\uFEFF$PRIVATE\n" + soa);
-    Files.writeString(
-        directory.resolve("d.a.test.zone"), "$PRIVATE\n" + soa, StandardCharsets.UTF_16);
-
-    var result = run("apply DIR --yes");
-
-    assertEquals(
-        List.of("b.a.test.", "c.a.test.", "d.a.test.", "a.test."),
-        result
-            .out()
-            .lines()
-            .filter(line -> line.contains("committed") && line.contains("a.test"))
-            .map(line -> line.split(" ", 2)[0])
-            .toList(),
-        result::toString);
-  }
-
-  @Test
   void everyCommandThatTakesAZoneHasTheOption() {
     var root = Main.commandLine(ProcessContext.ofProcess(), List.of());
     var withZone = commands(root).filter(ViewOptionTest::takesZone).toList();
@@ -189,13 +166,6 @@ class ViewOptionTest {
     var run = run("zone export --all DIR/zones");
 
     assertTrue(run.err().contains("only with --view: lab, office"), run::err);
-  }
-
-  @Test
-  void theZoneListIsFilteredEvenIfTheNodeIgnoresTheView() {
-    var zones = run("zone list --view lab").out().lines().skip(1);
-
-    assertEquals(List.of("example.org..lab"), zones.map(line -> line.split(" ", 2)[0]).toList());
   }
 
   @ParameterizedTest

@@ -89,7 +89,6 @@ class IssuerTest {
         "n1 has not renewed its certificate yet");
     assertEquals(shown, node.admin().showIssuer(ShowIssuerRequest.getDefaultInstance()));
     assertEquals(next.issuing().key(), node.pendingIssuerKey.get());
-    assertRejected("upgrade any that run an older version", request(founding.authority()));
   }
 
   @Test

@@ -340,26 +340,7 @@ class SecondaryServersTest {
   }
 
   @Test
-  void aSecondKeyIsRejectedWhileOlderNodesRun() throws Exception {
-    addTsigKey();
-    var _ = append("127.0.0.1:1", "", "a.example.");
-    var _ = append("127.0.0.1:1", "", "b.example.");
-
-    assertFails(
-        Status.Code.FAILED_PRECONDITION,
-        "older version",
-        () -> {
-          var _ = append("127.0.0.1:1", "transfer", "c.example.");
-        });
-    assertEquals(List.of("a.example.", "b.example."), status().getSetting().getZonesList());
-  }
-
-  @Test
   void invalidSecondariesAreRejected() throws Exception {
-    assertFails(
-        Status.Code.FAILED_PRECONDITION,
-        "upgrade any that run an older version",
-        () -> add("192.0.2.53", ""));
     assertFails(
         Status.Code.NOT_FOUND, "TSIG key transfer. not found", () -> add("192.0.2.53", "transfer"));
     assertFails(Status.Code.INVALID_ARGUMENT, "an IP address", () -> add("ns1.example.org", ""));

@@ -127,12 +127,12 @@ class StatusTest {
 
     node.log.leader(false);
     assertTrue(
-        status().getWarnings(0).startsWith("correct the clock of n1: n1 is 27 days ahead"),
+        status().getWarnings(0).startsWith("the clock of n1 is 27 days ahead"),
         status().toString());
     assertNoWarning("swarmctl node remove");
 
     node.clocks = new ClockSkew(Map.of("n1", Duration.ZERO, "n2", days, "n3", Duration.ZERO));
-    assertWarning("n2 is unreachable: correct that node's clock");
+    assertWarning("n2 is unreachable. Correct that node's clock");
   }
 
   @Test

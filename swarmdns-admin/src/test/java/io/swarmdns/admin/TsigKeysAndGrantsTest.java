@@ -232,15 +232,6 @@ class TsigKeysAndGrantsTest {
   }
 
   @Test
-  void grantsThatOlderNodesDoNotUnderstandAreRejected() {
-    var query = Grant.newBuilder().addVerbs(Verb.QUERY);
-    for (var wanted :
-        List.of(query, transfer().setIncludePrivate(true), transfer().addZones("..office"))) {
-      assertFails(Status.Code.FAILED_PRECONDITION, "not every node", () -> grant(wanted));
-    }
-  }
-
-  @Test
   void invalidGrantsAreRejected() throws Exception {
     var invalid = Status.Code.INVALID_ARGUMENT;
     assertFails(invalid, "specify the operation to grant", () -> grant(Grant.newBuilder()));

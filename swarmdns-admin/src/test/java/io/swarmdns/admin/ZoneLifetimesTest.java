@@ -181,10 +181,6 @@ class ZoneLifetimesTest {
     assertNoSettings();
     assertCommitted(n1.importText(header, ZONE).getFirst());
     assertEquals(old, keys());
-    assertCommitted(edit(n1, remove(NAME)));
-    var olderClient = n1.header(NAME).setGroup(group).setFileName("the backup");
-    assertCommitted(n1.importText(olderClient, ZONE).getFirst());
-    assertEquals(old, keys());
   }
 
   @Test

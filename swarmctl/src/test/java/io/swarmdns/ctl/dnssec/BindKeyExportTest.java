@@ -92,12 +92,4 @@ class BindKeyExportTest {
     assertEquals(2, Set.copyOf(export.write(directory)).size());
     assertTrue(export.warnings().getFirst().contains("the same key tag"));
   }
-
-  @Test
-  void rolesThatAnOlderNodeDoesNotReportAreNotGuessed() throws IOException {
-    var key = key(257, Stage.STAGE_UNSPECIFIED, Stage.STAGE_UNSPECIFIED);
-    var export = new BindKeyExport("example.", List.of(key), NOW);
-    assertHas(export.write(directory).getFirst(), ".private", "Activate: ");
-    assertTrue(export.warnings().getFirst().contains("no .state files"));
-  }
 }

@@ -265,7 +265,7 @@ public record DoctorHandler(AdminContext context, BindableService service) {
     var refusal = "%s refuses NOTIFY for %s from %s".formatted(server, zone, node.getNode());
     var source = node.getNotifySourcesOrDefault(server, "");
     if (source.isEmpty()) {
-      // The server has sent another error, or the node runs an earlier version.
+      // The server has sent another error.
       list.add(
           Item.SECONDARIES,
           State.FAILED,
@@ -317,7 +317,7 @@ public record DoctorHandler(AdminContext context, BindableService service) {
                 list.add(
                     item,
                     State.UNKNOWN,
-                    node + " did not reply in time, or runs an earlier version",
+                    node + " did not reply in time",
                     ShellCommand.of("swarmctl status"))));
     return nodes;
   }

@@ -111,8 +111,7 @@ public record SteeringWarnings(AdminContext context) {
                                 .formatted(
                                     target.getAddress(),
                                     SteeringSettings.describe(pool.getKey()),
-                                    target.getState().name().toLowerCase(Locale.ROOT)),
-                            Remedy.of("See swarmctl pool force --help"))));
+                                    target.getState().name().toLowerCase(Locale.ROOT)))));
   }
 
   /// Host names are resolved only when they are checked, so only refused addresses are found.

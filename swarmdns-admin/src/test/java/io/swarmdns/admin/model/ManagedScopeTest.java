@@ -11,7 +11,6 @@ import io.swarmdns.authority.settings.ZoneReservations;
 import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.proto.ApplySteeringRequest;
 import io.swarmdns.proto.MetadataChange;
-import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.ZoneDefaults;
 import java.nio.file.Files;
@@ -252,18 +251,6 @@ grants: [{allow: update, zones: [a.test, b.test], keys: shared}]
     write("zones.yaml", "zones: {name: a.test, private: true}");
     assertApplyRefused("zones.yaml looks like");
     write("zones.yaml", "");
-    apply(0);
-  }
-
-  @Test
-  void anOlderClusterRefusesOnlyARunThatNeedsAReservation() throws Exception {
-    var node = cluster.node("n1").node;
-    node.set(ModelCluster.parse(Setting.class, "key {kind: FEATURE_LEVEL} feature_level: 11"));
-    settings(DHCP_GRANT + "zones: [{name: a.test, private: true}]");
-    assertApplyRefused("upgrade");
-    settings(DHCP_GRANT);
-    apply(0);
-    zone("a.test", "www 60 A 192.0.2.1");
     apply(0);
   }
 

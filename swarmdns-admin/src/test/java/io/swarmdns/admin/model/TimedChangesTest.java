@@ -8,10 +8,8 @@ import io.swarmdns.peer.channel.Caller;
 import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.NotedRRset;
 import io.swarmdns.proto.ReadZoneRequest;
-import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.TimedEditRequest;
 import java.nio.file.Files;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -626,21 +624,5 @@ class TimedChangesTest extends TimedChangesFixture {
         .setText(ZoneOperations.apex(100));
     assertMentions(
         cluster.holder().node.admin().edit(request.build()).next().toString(), "has timed changes");
-  }
-
-  @Test
-  void anOlderNodeRefusesATimedChange() throws Exception {
-    var olderMethods = new ArrayList<String>();
-    command.gate = method -> olderMethods.add(method) && !method.contains("Timed");
-    ctl(3, "record set a.test www A 192.0.2.9 --for 10m");
-    assertFalse(olderMethods.contains("Edit"));
-
-    command.gate = _ -> true;
-    cluster
-        .holder()
-        .node
-        .set(ModelCluster.parse(Setting.class, "key {kind: FEATURE_LEVEL} feature_level: 11"));
-    assertMentions(ctl(3, "record set a.test www A 192.0.2.9 --for 10m"), "upgrade");
-    assertEquals("3600 192.0.2.1", www());
   }
 }

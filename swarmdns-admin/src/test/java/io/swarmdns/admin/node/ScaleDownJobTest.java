@@ -4,13 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.swarmdns.admin.TestNode;
-import io.swarmdns.admin.rpc.SettingsChanges;
-import io.swarmdns.authority.settings.FeatureLevel;
-import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.peer.enrolment.BootstrapPeer;
 import io.swarmdns.peer.enrolment.BootstrapPlan;
 import io.swarmdns.proto.Role;
-import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.raft.log.LogMember;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -103,11 +99,6 @@ class ScaleDownJobTest {
 
   @Test
   void theVotersFileSelectsTheFirstPeers() throws Exception {
-    assertEquals(List.of(), nonVotingWith("3"), "older nodes may remain");
-    node.set(
-        SettingsChanges.setting(Kind.FEATURE_LEVEL, Settings.SINGLETON)
-            .setFeatureLevel(FeatureLevel.CURRENT)
-            .build());
     assertEquals(List.of("crashed", "gone"), nonVotingWith("3"));
     assertEquals(List.of(), nonVotingWith("5\n"));
     assertEquals(5, node.state.settings().wantedVoters());

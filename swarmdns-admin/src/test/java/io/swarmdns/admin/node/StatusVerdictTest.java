@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.proto.ClusterVerdict;
 import io.swarmdns.proto.FailureTolerance.Verdict;
 import io.swarmdns.proto.NodeStatus;
@@ -19,6 +20,7 @@ final class StatusVerdictTest {
 
   private final SwarmStatus.Builder status =
       SwarmStatus.newBuilder()
+          .setFeatureLevel(FeatureLevel.CURRENT)
           .setAskedNode("n2")
           .setLeader("n1")
           .setZones(4)

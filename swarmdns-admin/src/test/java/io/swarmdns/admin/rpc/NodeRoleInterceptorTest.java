@@ -69,8 +69,12 @@ class NodeRoleInterceptorTest {
     primary.close();
   }
 
-  private void guard(boolean guarded) {
-    var _ = primary.admin().setSockets(Sockets.newBuilder().setGuarded(guarded).build());
+  /// Only a cluster of an earlier release can be open, so this writes the setting itself.
+  private void guard(boolean guarded) throws InterruptedException {
+    primary
+        .context
+        .settings()
+        .change("test", now -> SettingsChanges.policy(now, policy -> policy.setGuarded(guarded)));
   }
 
   private static void assertDenied(Runnable call) {
@@ -167,7 +171,7 @@ class NodeRoleInterceptorTest {
   }
 
   @Test
-  void inAnOpenClusterEverySocketHasOwnerAccess() {
+  void inAnOpenClusterEverySocketHasOwnerAccess() throws InterruptedException {
     guard(false);
     assertFalse(primary.state.settings().isGuarded());
     assertFalse(backup.admin().createToken(token()).getToken().isEmpty());

@@ -102,7 +102,7 @@ public final class AliasTargetService extends AliasTargetsGrpc.AliasTargetsImplB
         return Optional.of(
             AliasTargetsGrpc.newBlockingStub(node).withDeadline(deadline).getStatus(request));
       } catch (StatusRuntimeException _) {
-        // The node is a follower, is unreachable, or runs an earlier release.
+        // The node is a follower, or is unreachable.
       }
     }
     return Optional.empty();

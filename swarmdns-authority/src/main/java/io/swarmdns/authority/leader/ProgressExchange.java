@@ -178,8 +178,7 @@ public final class ProgressExchange implements AutoCloseable {
     return isConnected;
   }
 
-  /// On the leader, returns whether a node's reports arrive. Below [FeatureLevel#PARTIAL_FAILURES],
-  /// an idle follower may send none.
+  /// On the leader, returns whether a node's reports arrive.
   public boolean hasHeartbeatFrom(String node) {
     var follower = followers.get(node);
     return node.equals(self)

@@ -64,8 +64,7 @@ public record GroupQuorum(int group, PlacedGroup placed, List<Holder> holders, S
     return settings.groups().keySet().stream().map(group -> of(settings, group, gossip)).toList();
   }
 
-  /// Returns a holder's latest quorum report. Empty if the holder runs an older version or has not
-  /// opened the group's log.
+  /// Returns a holder's latest quorum report. Empty if the holder has not opened the group's log.
   public Optional<QuorumReport> report(Holder holder) {
     return holder
         .metadata()

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /// The DNSSEC state that a deleted zone has left under its name. The state is normally stored as
 /// `DELETED_ZONE_KEYS`. It is still stored as `SIGNED_ZONE` if the deletion was interrupted, or
-/// took place below [FeatureLevel#DNSSEC_SAFETY].
+/// took place in an early release.
 public record DeletedZoneKeys(Settings cluster, ZoneId zone) {
   /// Returns the `DELETED_ZONE_KEYS` setting.
   public Optional<Setting> retained() {

@@ -25,7 +25,7 @@ public record RetentionTime(ClusterTime state) {
   private static final long SKEW_MAX_MILLIS = Duration.ofMinutes(2).toMillis();
   private static final int JUMPS_MAX = 400;
 
-  /// Returns an empty result below [FeatureLevel#RETENTION_TIME].
+  /// Returns an empty result until the leader has started the time.
   public static Optional<RetentionTime> of(Settings cluster) {
     return cluster
         .get(KEY.getKind(), KEY.getName())

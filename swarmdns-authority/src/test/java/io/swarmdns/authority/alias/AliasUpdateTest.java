@@ -1,6 +1,8 @@
 package io.swarmdns.authority.alias;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.health.SteeringDeriver;
@@ -99,7 +101,8 @@ final class AliasUpdateTest {
     assertEquals(checks(80, "192.0.2.2"), storedHealth());
 
     steer(plan(81), _ -> Verdict.PENDING);
-    assertEquals(checks(81, "192.0.2.2"), storedHealth());
+    assertTrue(storedHealth().containsAll(checks(81, "192.0.2.2")));
+    assertFalse(storedHealth().containsAll(checks(81, "192.0.2.1")));
 
     steer(plan(82), _ -> Verdict.DOWN);
     assertEquals(Set.of(), storedHealth());

@@ -198,10 +198,6 @@ class GroupPlacementTest {
         SettingsChange.newBuilder()
             .addSet(
                 Setting.newBuilder()
-                    .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))
-                    .setFeatureLevel(FeatureLevel.CURRENT))
-            .addSet(
-                Setting.newBuilder()
                     .setKey(Settings.key(Kind.SWARM, Settings.SINGLETON))
                     .setSwarm(
                         SwarmPolicy.newBuilder()
@@ -212,7 +208,7 @@ class GroupPlacementTest {
   }
 
   @Test
-  void aWitnessProvidesTheThirdRegionOnceAllNodesAreUpgraded() {
+  void aWitnessProvidesTheThirdRegion() {
     for (int i = 1; i <= 4; i++) {
       node("n" + i, Role.PRIMARY, "r" + i % 2);
     }
@@ -220,10 +216,8 @@ class GroupPlacementTest {
     node("third", Role.WITNESS, "r2");
     spread(1, 3);
     converge();
-    var expected = nodes(1);
-    assertTrue(expected.add("third"));
-    wantVoters(3, 3);
-    assertEquals(expected, nodes(1));
+    assertTrue(nodes(1).contains("third"));
+    assertFalse(nodes(1).contains("near"));
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.swarmdns.authority.sim;
 
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.placement.PeerIds;
+import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.EnrolledNode;
 import io.swarmdns.proto.Role;
@@ -437,6 +438,10 @@ final class ClusterSimulation {
     var first = machines.getFirst();
     var change =
         SettingsChange.newBuilder()
+            .addSet(
+                Setting.newBuilder()
+                    .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))
+                    .setFeatureLevel(FeatureLevel.CURRENT))
             .addSet(
                 Setting.newBuilder()
                     .setKey(Settings.key(Kind.SWARM, Settings.SINGLETON))

@@ -52,7 +52,11 @@ final class HistoryModel {
               .setTimeMillis(entry.getTimeMillis())
               .setAuthor(changeset.getAuthor())
               .setComment(changeset.getComment())
+              .setSource(changeset.getSource())
               .setRequestId(changeset.getRequestId());
+      if (changeset.hasDynamic()) {
+        record.setDynamic(changeset.getDynamic());
+      }
       if (zone.hasBefore()) {
         record.setBefore(zone.getBefore());
       }

@@ -65,7 +65,7 @@ record AlertScenarios(MonitoredCluster cluster) {
 
   private List<AlertScenario> hostScenarios() {
     return List.of(
-        new AlertScenario("clock-wrong", "ClocksApart", "correct the clock of n1", this::skewClock),
+        new AlertScenario("clock-wrong", "ClocksApart", "the clock of n1 is", this::skewClock),
         new AlertScenario(
             "backups-not-set-up",
             "BackupsNotSetUp",

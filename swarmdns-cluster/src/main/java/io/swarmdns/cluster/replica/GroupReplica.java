@@ -16,6 +16,7 @@ import io.swarmdns.authority.memory.MemoryMonitor;
 import io.swarmdns.authority.placement.GroupRoster;
 import io.swarmdns.authority.placement.MembershipReconciler;
 import io.swarmdns.authority.placement.PeerIds;
+import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
@@ -213,10 +214,12 @@ public final class GroupReplica implements AutoCloseable {
     }
   }
 
-  /// A node below the floor has stopped applying the log, and would lead with outdated settings.
+  /// A node below the floor has stopped applying the log, and would lead with outdated settings. At
+  /// the current level, all nodes are known to be upgraded.
   private boolean mayLead(String peerId) {
     var now = started;
-    return now == null || !now.peers.isBelowFloor(PeerIds.node(peerId));
+    return settings.get().featureLevel() >= FeatureLevel.CURRENT
+        || (now != null && now.peers.reachesFloor(PeerIds.node(peerId)));
   }
 
   /// Waits until the entries that the log on disk records as committed have been applied, or until

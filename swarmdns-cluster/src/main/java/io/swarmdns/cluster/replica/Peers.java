@@ -168,16 +168,21 @@ public final class Peers {
         .orElse(0);
   }
 
-  /// Returns whether a node was too old for this build when it was last heard.
-  boolean isBelowFloor(String node) {
+  /// Returns whether a node's last known version works with this one. An unknown node counts once
+  /// gossip would have found it.
+  boolean reachesFloor(String node) {
     return status(node)
-        .filter(heard -> heard.metadata().getFeatureLevel() < FeatureLevel.FLOOR)
-        .isPresent();
+        .map(heard -> heard.metadata().getFeatureLevel() >= FeatureLevel.FLOOR)
+        .orElseGet(() -> isLongSilent(node));
   }
 
   /// Returns whether a node runs a version that is too old, or may not have been heard yet.
   public boolean mayRunBelowFloor(String node) {
-    return isAlive(node) ? isBelowFloor(node) : silenceMillis(node) < DISCOVERY_MAX.toMillis();
+    return isAlive(node) ? !reachesFloor(node) : !isLongSilent(node);
+  }
+
+  private boolean isLongSilent(String node) {
+    return silenceMillis(node) >= DISCOVERY_MAX.toMillis();
   }
 
   private long silenceMillis(String node) {

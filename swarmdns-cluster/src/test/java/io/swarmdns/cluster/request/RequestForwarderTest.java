@@ -267,17 +267,22 @@ class RequestForwarderTest {
     assertEquals(List.of(), second.received);
   }
 
-  @Test
-  void anUpdateOfASecondaryZoneIsNotSentAgain() throws InterruptedException {
+  private void makeSecondaryZone() {
     set(
         Setting.newBuilder()
             .setKey(Settings.key(Kind.PRIMARY_SOURCE, ZONE.toString()))
             .setPrimarySource(PrimarySource.getDefaultInstance()));
+  }
+
+  @Test
+  void anUpdateOfASecondaryZoneIsNotSentAgain() throws InterruptedException {
+    makeSecondaryZone();
     assertNotSentAgain();
   }
 
   @Test
   void aMoveIsAwaitedAfterACallThatWasNeverSent() throws InterruptedException {
+    makeSecondaryZone();
     var gated =
         GatedCall.onChannel(silent(), () -> CompletableFuture.completedFuture(Status.UNAVAILABLE));
     assertEquals(
@@ -287,6 +292,7 @@ class RequestForwarderTest {
 
   @Test
   void aMoveIsNotAwaitedAfterACallThatMayHaveBeenApplied() throws InterruptedException {
+    makeSecondaryZone();
     var second = answering(Rcode.SERVFAIL);
     forward(forwarder(LONG, LONG), UPDATE, new Holder(Status.UNAVAILABLE), second);
     assertFalse(second.received.getFirst().getRepeatsIfMoving());

@@ -32,8 +32,8 @@ class ClockSkewTest {
     assertEquals(Map.of("n2", AHEAD).keySet(), clocks.skewedNodes().keySet());
     assertEquals(
         Optional.of(
-            "correct the clock of n2: n2 is 27 days ahead of most other nodes."
-                + " Clock skew can make nodes reject each other's certificates"),
+            "the clock of n2 is 27 days ahead of most other nodes,"
+                + " so the nodes may reject each other's certificates"),
         clocks.warning());
     assertFalse(clocks.mayIssue("n2"));
     assertTrue(clocks.mayIssue("n1"));
@@ -48,8 +48,8 @@ class ClockSkewTest {
     assertEquals(Map.of(), clocks.skewedNodes());
     assertEquals(
         Optional.of(
-            "the clocks of n1 and n2 differ by 27 days: correct the wrong clocks."
-                + " Clock skew can make nodes reject each other's certificates"),
+            "the clocks of n1 and n2 differ by 27 days,"
+                + " so the nodes may reject each other's certificates"),
         clocks.warning());
     assertTrue(clocks.mayIssue("n1"));
     assertFalse(clocks.mayIssue("n2"));

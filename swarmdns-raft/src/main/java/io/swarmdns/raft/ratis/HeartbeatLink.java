@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 /// The stream of [SharedHeartbeats] to one node. After any failure or delay, the logs send their
 /// own heartbeats again. Confined to one event loop.
 final class HeartbeatLink {
-  /// The pause before a new connection. A node of an earlier release rejects every attempt.
+  /// The pause before a new connection.
   private static final Duration RETRY = Duration.ofSeconds(20);
 
   private final ManagedChannel channel;

@@ -22,7 +22,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.thirdparty.com.google.protobuf.Parser;
 
 /// The gRPC methods of the log port. Except for [#REQUEST_HEARTBEAT], they are wire-compatible with
-/// the `ratis-grpc` module, which earlier releases use.
+/// the `ratis-grpc` module, which the tests use as an independent client.
 ///
 /// The other methods of that module are deliberately missing. With the client and admin methods, a
 /// node could append unvalidated entries or change the membership.
@@ -71,7 +71,7 @@ final class RaftMethods {
           GroupManagementRequestProto.parser(),
           RaftClientReplyProto.parser());
 
-  /// A follower's request for a heartbeat; see [LeaderMonitor]. Nodes of version 0.3.0 reject it.
+  /// A follower's request for a heartbeat; see [LeaderMonitor].
   static final MethodDescriptor<RaftRpcRequestProto, AppendEntriesRequestProto> REQUEST_HEARTBEAT =
       method(
           MethodType.UNARY,

@@ -3,6 +3,7 @@ package io.swarmdns.admin.http.api;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.NodeStatus;
 import io.swarmdns.proto.NodeStatus.Liveness;
@@ -17,6 +18,7 @@ class ChangeObstacleTest {
 
   private final SwarmStatus.Builder status =
       SwarmStatus.newBuilder()
+          .setFeatureLevel(FeatureLevel.CURRENT)
           .addNodes(node("n1", Vote.VOTER))
           .addNodes(node("n2", Vote.LEADER))
           .addNodes(node("n3", Vote.VOTER));

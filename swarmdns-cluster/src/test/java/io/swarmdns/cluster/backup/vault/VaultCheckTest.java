@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.problem.Problem;
+import io.swarmdns.authority.settings.BackupProgress;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.backup.archive.ArchiveWriter;
 import io.swarmdns.backup.archive.Epoch;
@@ -19,6 +20,8 @@ import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.PointDates;
 import io.swarmdns.backup.vault.VaultPlace;
 import io.swarmdns.proto.Lineage;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.VaultState;
 import io.swarmdns.testkit.peer.MemoryBucket;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -80,7 +83,12 @@ class VaultCheckTest {
 
   private static ExternalVault external(String location, LongSupplier clock) {
     var place = VaultPlace.parse(location);
-    return new ExternalVault(place.toString(), place, CLUSTER, () -> Settings.of(List.of()), clock);
+    var atTopLevel =
+        Setting.newBuilder()
+            .setKey(BackupProgress.vaultStateKey(place.toString()))
+            .setVaultState(VaultState.newBuilder().setHolder(place.toString()).setTopLevel(true));
+    var settings = Settings.of(List.of(atTopLevel.build()));
+    return new ExternalVault(place.toString(), place, CLUSTER, () -> settings, clock);
   }
 
   @AfterEach

@@ -150,6 +150,6 @@ final class ViewPeersIT {
     ctl("secondary add 127.0.0.1:" + old + " --view office");
     ctl("zone create same.test..office --overlay");
     var warning = ctl("zone delete same.test..office --yes");
-    assertTrue(warning.contains("force a transfer in that view on 127.0.0.1:" + old), warning);
+    assertTrue(warning.contains("Force a transfer in that view on 127.0.0.1:" + old), warning);
   }
 }
