@@ -57,7 +57,7 @@ public record MetadataHandler(AdminContext context) {
           if (addsPrimaries(now.primarySource(zone), before, next)) {
             actor.require(Level.OWNER);
           }
-          checkLimits(now, zone, next);
+          checkLimits(zone, next);
           if (!CdsMetadata.of(after).equals(CdsMetadata.of(before.all()))) {
             actor.require(Level.OWNER); // The parent zone may change its DS records accordingly.
             CdsMetadata.of(after).requireValid(now, zone);
@@ -101,11 +101,11 @@ public record MetadataHandler(AdminContext context) {
   /// Validates the complete metadata of a zone that need not exist, except for the CDS settings.
   public Setting validate(Settings now, ZoneId zone, MetadataChange request) {
     var setting = MetadataEntries.setting(zone, applyChange(now, Map.of(), request));
-    checkLimits(now, zone, new MetadataEntries(setting.getZoneMetadata()));
+    checkLimits(zone, new MetadataEntries(setting.getZoneMetadata()));
     return setting;
   }
 
-  private static void checkLimits(Settings now, ZoneId zone, MetadataEntries after) {
+  private static void checkLimits(ZoneId zone, MetadataEntries after) {
     if (MetadataEntries.setting(zone, after.all()).getSerializedSize() > BYTES_MAX) {
       throw Arguments.invalid("the zone's metadata exceeds the limit of 16 KiB");
     }

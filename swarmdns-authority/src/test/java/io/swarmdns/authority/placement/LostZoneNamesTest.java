@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.ZonePrivacy;
-import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.PlacedZone;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -16,7 +15,6 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class LostZoneNamesTest {
-  private static final ZoneId PARENT = ZoneId.parse("test.");
   private static final List<String> LOST =
       List.of("public.test.", "private.test.", "own.test..lab");
 
@@ -46,12 +44,6 @@ class LostZoneNamesTest {
     return setting(Kind.PLACED_ZONE, zone)
         .setPlacedZone(
             PlacedZone.newBuilder().setGroup(1).setMaker(ByteString.copyFromUtf8(reservedBy)))
-        .build();
-  }
-
-  private static Setting updateGrant(String zone) {
-    return setting(Kind.GRANT, "1")
-        .setGrant(Grant.newBuilder().addVerbs(Grant.Verb.UPDATE).addZones(zone))
         .build();
   }
 

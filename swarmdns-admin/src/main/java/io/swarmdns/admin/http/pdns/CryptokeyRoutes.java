@@ -77,7 +77,7 @@ final class CryptokeyRoutes {
     var fields = call.readJson();
     var zone = new DnssecFields(call.settings(), GetZoneAction.info(call));
     var change = new CryptokeyRequest(fields).change();
-    if (!usesPolicy(call, zone, change)) {
+    if (!usesPolicy(zone, change)) {
       var reply = submit(call, change);
       var key = find(reply.getKeysList(), Integer.toString(reply.getChangedKey()));
       call.reply(new CryptokeyJson(call, reply.getKeysList()).withPrivateKey(key));
@@ -96,7 +96,7 @@ final class CryptokeyRoutes {
   /// Whether a request for a first, ordinary KSK enables signing like the zone's field `dnssec`.
   /// That resumes signing with keys that may still have a DS record, because a new key would make
   /// the zone bogus.
-  private static boolean usesPolicy(ApiCall call, DnssecFields zone, KeyChange.Builder change) {
+  private static boolean usesPolicy(DnssecFields zone, KeyChange.Builder change) {
     var key = change.getAdd();
     if (zone.isSigned()
         || !change.getActive()
