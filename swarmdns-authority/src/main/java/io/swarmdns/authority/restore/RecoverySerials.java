@@ -114,7 +114,7 @@ public record RecoverySerials(Settings cluster, Instant now) {
   }
 
   /// Returns the entry that records the recovery in the group's lineage, so that later backups
-  /// supersede those of the former voters.
+  /// supersede the former voters' backups.
   public byte[] marker() {
     return entry().setRecovery(true).build().toByteArray();
   }

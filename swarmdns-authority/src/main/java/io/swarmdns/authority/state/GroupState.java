@@ -258,7 +258,7 @@ public final class GroupState extends GroupContents implements LogStateMachine {
     return position;
   }
 
-  /// Returns the history of the applied entries, which omits those of the first releases.
+  /// Returns the history of the applied entries, without the entries of the first releases.
   public Lineage lineage() {
     return lineage.lineage();
   }

@@ -29,6 +29,9 @@ import java.util.stream.Collectors;
 /// The logs contain the addresses of the nodes, so the nodes must use the recorded addresses. Each
 /// fixture has its own subnet of 127.0.0.0/8, and a lock makes concurrent test runs take turns.
 public final class ReleasedCluster implements AutoCloseable {
+  /// The name of the node that [#restore] creates.
+  public static final String RESTORED = "restored";
+
   private static final Path FIXTURES = Path.of("src/test/resources/released/clusters");
   private static final String SUFFIX = ".tar.gz";
 
@@ -126,7 +129,7 @@ public final class ReleasedCluster implements AutoCloseable {
 
   /// Restores the external vault into a new node, which is not started and has no external vault.
   public TestNode restore() throws IOException {
-    var node = add("restored", List.of());
+    var node = add(RESTORED, List.of());
     InProcessDaemonCommand.run(
             List.of(
                 "restore",

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Parses all times that users type: a date, a time of day, or both, with an optional offset. The
-/// syntax is that of RFC 3339, with optional seconds.
+/// syntax follows RFC 3339, with optional seconds.
 ///
 /// Each method throws an `IllegalArgumentException` whose message has no subject, so that the
 /// caller can prefix the invalid text.

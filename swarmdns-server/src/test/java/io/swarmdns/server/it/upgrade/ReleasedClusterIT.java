@@ -107,9 +107,11 @@ class ReleasedClusterIT {
     if (level >= 8) {
       owner.run("record add signed.test new A 192.0.2.9 --wait live");
       data.assertValidates("new");
+      assertCredentialsWork(data);
+    }
+    if (data.hasDeletedZone()) {
       owner.run("zone undelete deleted.test --wait live");
       assertTrue(node.answers("www.deleted.test.", "192.0.2.1"));
-      assertCredentialsWork(data);
     }
     if (level >= 11) {
       owner.expect(3, "record delete grouped.test www A --yes", "locked");

@@ -101,6 +101,11 @@ record ReleasedData(ReleasedCluster cluster, TestNode node) {
     }
   }
 
+  /// The first release discarded deleted zones, and the second omitted them from backups.
+  boolean hasDeletedZone() {
+    return cluster.level() >= (node.name().equals(ReleasedCluster.RESTORED) ? 10 : 8);
+  }
+
   void awaitLevel(int level) throws Exception {
     cluster.await("the feature level is " + level, () -> level() == level);
   }
@@ -118,7 +123,9 @@ record ReleasedData(ReleasedCluster cluster, TestNode node) {
     var differences = new ArrayList<String>();
     for (var entry : cluster.expected().getAsJsonObject(section).entrySet()) {
       var command = entry.getKey();
-      compare(entry.getValue(), json(command), command + ": ", isIgnored, differences);
+      if (hasDeletedZone() || !command.equals("zone list --deleted")) {
+        compare(entry.getValue(), json(command), command + ": ", isIgnored, differences);
+      }
     }
     assertTrue(differences.isEmpty(), () -> node.name() + "\n" + String.join("\n", differences));
   }

@@ -1,5 +1,7 @@
 package io.swarmdns.server.it.upgrade;
 
+import io.swarmdns.raft.log.LogStatus;
+import java.util.Optional;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -80,12 +82,18 @@ class ReleasedWitnessIT {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("releases")
-  void anOldWitnessHandsOverToALaggingPrimaryNode(String fixture, String build) throws Exception {
+  void anOldWitnessWithTheLongestLogLeadsOnlyAfterItsUpgrade(String fixture, String build) throws Exception {
     try (var cluster = new ReleasedCluster(fixture)) {
       returnTheWitness(cluster, build);
       leaveTheWitnessAhead(cluster);
 
-      cluster.await("the second node is ready", cluster.second::isReady);
+      Poll.throughout(
+          OBSERVATION,
+          "no group has a leader",
+          () -> !hasLeader(cluster.second, 0) && !hasLeader(cluster.second, 1));
+
+      cluster.witness.stop();
+      cluster.start(cluster.witness);
       var second = new ReleasedData(cluster, cluster.second);
       second.add("handover");
       second.assertServes("behind");
@@ -140,9 +148,17 @@ class ReleasedWitnessIT {
     if (!node.isAlive()) {
       return false;
     }
+    return status(node, group).filter(LogStatus::isLeader).isPresent();
+  }
+
+  private static boolean hasLeader(TestNode node, int group) throws ReflectiveOperationException {
+    return status(node, group).filter(LogStatus::hasLeaderContact).isPresent();
+  }
+
+  private static Optional<LogStatus> status(TestNode node, int group)
+      throws ReflectiveOperationException {
     var member = (ClusterNode) field(field(node.inProcess().node(), "mode"), "node");
-    var replica = ((LocalGroups) member.localCopies()).get(group).map(LocalGroup::group);
-    return replica.isPresent() && replica.get().status().isLeader();
+    return ((LocalGroups) member.localCopies()).get(group).map(held -> held.group().status());
   }
 
   private static Object field(Object owner, String name) throws ReflectiveOperationException {
