@@ -174,10 +174,7 @@ final class ClusterModel {
                   + serial
                   + ", which is not in its history");
         }
-        yield Optional.of(
-            serial == now.serial()
-                ? now
-                : now.withContent(was.rrsets(), false).withSerial(now.serial() + 1));
+        yield Optional.of(serial == now.serial() ? now : was.withSerial(now.serial() + 1));
       }
     };
   }

@@ -96,7 +96,7 @@ record ModelZone(int serial, SortedMap<Key, RRset> rrsets, SortedSet<Key> update
   }
 
   /// Applies a client's operations. A write changes the owner of an RRset even if the data stays
-  /// the same.
+  /// the same, but a new TTL alone does not.
   ModelZone edited(DomainName origin, List<EditOperation> operations, boolean byUpdate) {
     var next = withContent(after(origin, operations), byUpdate);
     var owned = new TreeSet<>(next.updated);
@@ -113,6 +113,7 @@ record ModelZone(int serial, SortedMap<Key, RRset> rrsets, SortedSet<Key> update
         owned.add(key);
       }
     }
+    updated.stream().filter(key -> differsOnlyInTtl(key, next)).forEach(owned::add);
     return owned.equals(next.updated) ? next : new ModelZone(serial + 1, next.rrsets, owned);
   }
 
@@ -176,6 +177,15 @@ record ModelZone(int serial, SortedMap<Key, RRset> rrsets, SortedSet<Key> update
       ZoneBuilder builder, DomainName owner, int type, int ttlSeconds, byte[] rdata) {
     byte[] wire = owner.wire();
     builder.record(wire, wire.length, type, ttlSeconds, rdata, 0, rdata.length, 1);
+  }
+
+  private boolean differsOnlyInTtl(Key key, ModelZone other) {
+    var mine = rrsets.get(key);
+    var theirs = other.rrsets.get(key);
+    return mine != null
+        && theirs != null
+        && mine.records().equals(theirs.records())
+        && !mine.equals(theirs);
   }
 
   /// Creates the model of a stored zone version.
