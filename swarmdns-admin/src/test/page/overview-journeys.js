@@ -83,12 +83,12 @@ test("the overview and the audit log show no records of a change whose history i
   assert.doesNotMatch(await page.locator(".audit").textContent(), /gone\.shop/);
 });
 
-test("the overview shows a long problem completely, and its remedy once", async (t) => {
+test("the overview shows a long problem completely, with its remedy", async (t) => {
   const problem = { code: "disk", severity: "WARNING", subject: "cluster", title: "Disk", nodes: [], zone: "" };
-  const message = `${"the disk is nearly full, and ".repeat(12)}so free some space`;
+  const message = `${"the disk is nearly full, and ".repeat(12)}changes will stop`;
   const tab = await openWithStatus(t, "overview", { problems: [{ ...problem, message, remedy: "Free some space" }] });
-  const text = tab.getByText("so free some space");
-  assert.equal((await text.textContent()).match(/free some space/gi).length, 1);
+  const text = tab.getByText("changes will stop");
+  assert.match(await text.textContent(), /changes will stop\. Free some space\.$/);
   assert.ok(await text.evaluate((element) => element.scrollHeight <= element.clientHeight));
 });
 

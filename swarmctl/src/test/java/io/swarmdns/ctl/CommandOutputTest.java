@@ -169,7 +169,7 @@ class CommandOutputTest {
 
   @Test
   void aPipeGetsEachProblemOnOneLine() {
-    var status = status().toBuilder();
+    var status = status().toBuilder().clearProblems();
     status
         .addProblemsBuilder()
         .setSeverity(ClusterProblem.Severity.CRITICAL)
@@ -188,7 +188,7 @@ class CommandOutputTest {
 
   @Test
   void theVerdictOfTheNodeIsShownUnchanged() {
-    var status = status().toBuilder();
+    var status = status().toBuilder().clearVerdict();
     status.getVerdictBuilder().setUnreachable("One").setService("Two.").setTolerance("Three.");
     cluster.status = status.build();
     assertVerdict("One. Two.", "false");
