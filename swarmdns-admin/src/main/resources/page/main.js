@@ -1,6 +1,6 @@
 // The entry point of the page. Shows the view that the URL fragment selects.
 
-import { events, get, listen, me, query, seesAll, send } from "./api.js";
+import { events, get, listen, me, seesAll, send } from "./api.js";
 import { obstacle } from "./banner.js";
 import { button, dialog, dot, h, heading, patiently, put, update } from "./dom.js";
 import { overview } from "./overview.js";
@@ -42,7 +42,6 @@ const menu = document.querySelector(".menu");
 let nodesDown = 0;
 const downBadge = () => nodesDown > 0 && [" ", dot("wrong"), h("span", `${nodesDown} down`)];
 let shown = new AbortController();
-
 
 /** @param {string} name the name of the current view */
 function showTabs(name) {

@@ -176,7 +176,7 @@ public final class TrustStore implements X509TrustManager {
       throw new IOException(file + " is a directory; expected a file with CA certificates");
     }
     try {
-      return PemBlocks.read(TextFiles.read(file)).stream()
+      return PemBlocks.read(TextFiles.decode(Files.readAllBytes(file))).stream()
           .filter(block -> block.label().equals("CERTIFICATE"))
           .toList();
     } catch (IllegalArgumentException e) {
