@@ -1,14 +1,12 @@
 package io.swarmdns.server.it.upgrade;
 
-import io.swarmdns.raft.log.LogStatus;
-import java.util.Optional;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.cluster.node.ClusterNode;
-import io.swarmdns.cluster.replica.LocalGroup;
 import io.swarmdns.cluster.replica.LocalGroups;
+import io.swarmdns.raft.log.LogStatus;
 import io.swarmdns.server.it.FakeClockJvm;
 import io.swarmdns.server.it.ReleasedCluster;
 import io.swarmdns.server.it.TestNode;
@@ -19,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,7 +81,8 @@ class ReleasedWitnessIT {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("releases")
-  void anOldWitnessWithTheLongestLogLeadsOnlyAfterItsUpgrade(String fixture, String build) throws Exception {
+  void anOldWitnessWithTheLongestLogLeadsOnlyAfterItsUpgrade(String fixture, String build)
+      throws Exception {
     try (var cluster = new ReleasedCluster(fixture)) {
       returnTheWitness(cluster, build);
       leaveTheWitnessAhead(cluster);
