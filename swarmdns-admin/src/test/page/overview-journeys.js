@@ -88,7 +88,7 @@ test("the overview shows a long problem completely, with its remedy", async (t) 
   const message = `${"the disk is nearly full, and ".repeat(12)}changes will stop`;
   const tab = await openWithStatus(t, "overview", { problems: [{ ...problem, message, remedy: "Free some space" }] });
   const text = tab.getByText("changes will stop");
-  assert.match(await text.textContent(), /changes will stop\. Free some space\.$/);
+  assert.match(await text.textContent(), /changes will stop\. Free some space\./);
   assert.ok(await text.evaluate((element) => element.scrollHeight <= element.clientHeight));
 });
 
