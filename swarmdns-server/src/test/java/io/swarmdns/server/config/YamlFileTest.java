@@ -54,7 +54,8 @@ class YamlFileTest {
 
   @Test
   void aNoBreakSpaceInAValueIsVisibleInTheError() {
-    var text = new ConfigurationText(directory.resolve("f.yaml"), "tcp: {connections-max: 1\u00a0}");
+    var text =
+        new ConfigurationText(directory.resolve("f.yaml"), "tcp: {connections-max: 1\u00a0}");
     var e = assertThrows(ConfigurationException.class, text::read);
     assertTrue(e.text().contains("'1<U+00A0>'"), e.text());
   }
