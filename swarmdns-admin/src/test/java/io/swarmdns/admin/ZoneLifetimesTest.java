@@ -227,9 +227,12 @@ class ZoneLifetimesTest {
   @Test
   void theLeaderCreatesNoZoneWhileItSeesLeftoverKeys() throws Exception {
     var _ = deleteAndLeaveSettings();
+    assertCreationIsPostponed(SubmitRequest.newBuilder());
+  }
+
+  private void assertCreationIsPostponed(SubmitRequest.Builder edit) throws Exception {
     var direct =
-        SubmitRequest.newBuilder()
-            .setAuthor("test")
+        edit.setAuthor("test")
             .setAllZonesAllowed(true)
             .setChangeset(request(createZone(NAME)).getChangeset());
     var outcome = n1.leader.submit(direct.build()).get();
@@ -237,6 +240,30 @@ class ZoneLifetimesTest {
         outcome instanceof EditOutcome.Rejected(var refused)
             && refused.getKind() == Refused.Kind.MOVING,
         outcome.toString());
+  }
+
+  @Test
+  void aDelayedStepOfADeletionLeavesTheKeysOfTheRestoredZone() throws Exception {
+    assertCommitted(edit(n1, createZone(NAME)));
+    var _ = n1.admin().signZone(signing().build());
+    var old = keys();
+    var undeletions = new ArrayList<EditProgress>();
+    n1.requestListener =
+        () -> {
+          if (!n1.state.has(ID)) {
+            n1.requestListener = () -> {};
+            undeletions.add(edit(n2, undelete(0)));
+          }
+        };
+    assertCommitted(edit(n1, remove(NAME)));
+    assertCommitted(undeletions.getFirst());
+    assertEquals(old, keys());
+  }
+
+  @Test
+  void theLeaderRestoresNoZoneWhileItsKeysAreDetached() throws Exception {
+    var _ = createSignAndDelete(0);
+    assertCreationIsPostponed(SubmitRequest.newBuilder().setRestoresZone(true));
   }
 
   private long deletedMillis() {

@@ -273,6 +273,7 @@ public final class ChangesetParser {
         changeset.getComment(),
         EditSource.of(request),
         guarded,
+        request.getRestoresZone(),
         preconditions,
         zones);
   }

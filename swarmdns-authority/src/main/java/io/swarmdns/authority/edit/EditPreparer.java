@@ -1,11 +1,14 @@
 package io.swarmdns.authority.edit;
 
 import com.google.protobuf.MessageLite;
+import io.swarmdns.authority.settings.SteeringSettings;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.FinishedChangeset;
+import io.swarmdns.proto.Refused;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Proposal;
 import io.swarmdns.zone.store.Refusal;
 import io.swarmdns.zone.store.UnsignedZonemd;
@@ -79,6 +82,9 @@ final class EditPreparer {
       if (tooOld.isPresent()) {
         return new Invalid(tooOld.get());
       }
+      if (request.restoresZone()) {
+        requireEnabledSettings(request.zones().getFirst().zone());
+      }
       var changes = translator.translate(request);
       var preconditions = translator.preconditions(request);
       request.retain(); // the store releases the versions, even if it throws
@@ -96,6 +102,17 @@ final class EditPreparer {
       if (!(result instanceof Deferred)) {
         request.release();
       }
+    }
+  }
+
+  /// The last step of a deletion may have been delayed, and have disabled the zone's settings after
+  /// the sender of the restore had enabled them.
+  private void requireEnabledSettings(ZoneId zone) throws ChangesetRefused {
+    var keys = state.deletedZoneKeys(zone);
+    boolean lacksKeys = keys.restorable().isPresent() && !keys.areAssigned();
+    var steering = new SteeringSettings(state.clusterSettings()).ownedBy(zone);
+    if (!state.has(zone) && (lacksKeys || !steering.stream().allMatch(SteeringSettings::isLive))) {
+      throw new ChangesetRefused(Refused.Kind.MOVING, zone, ZoneCompletion.SETTINGS_IN_TRANSITION);
     }
   }
 

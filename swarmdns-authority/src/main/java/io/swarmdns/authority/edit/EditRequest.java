@@ -17,6 +17,7 @@ import java.util.random.RandomGenerator;
 /// @param node the node that received the request from the author
 /// @param scope the zones that the author is allowed to edit
 /// @param comment the comment to store in the zone history
+/// @param restoresZone whether the edit brings back a deleted zone together with its settings
 public record EditRequest(
     ByteString requestId,
     long createdMillis,
@@ -26,6 +27,7 @@ public record EditRequest(
     String comment,
     EditSource source,
     GuardedAuthor guarded,
+    boolean restoresZone,
     List<Precondition> preconditions,
     List<ZoneEditRequest> zones) {
   /// The length of a request ID.
@@ -59,6 +61,7 @@ public record EditRequest(
         comment,
         source,
         guarded,
+        restoresZone,
         preconditions,
         List.of(uploaded));
   }
@@ -89,6 +92,7 @@ public record EditRequest(
         comment,
         source,
         guarded,
+        restoresZone,
         preconditions,
         changed);
   }

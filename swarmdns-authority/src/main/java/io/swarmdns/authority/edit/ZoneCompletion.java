@@ -22,6 +22,9 @@ import org.slf4j.LoggerFactory;
 public record ZoneCompletion(GroupState state, SubmitRequest request) {
   private static final Logger LOG = LoggerFactory.getLogger(ZoneCompletion.class);
 
+  static final String SETTINGS_IN_TRANSITION =
+      "the settings of a deleted zone of this name are being reassigned: retry in a moment";
+
   /// Takes over the edit's zone versions. A version that needs no change stays the same object.
   ///
   /// @throws IllegalStateException if this node has no access to the signing keys
@@ -30,11 +33,7 @@ public record ZoneCompletion(GroupState state, SubmitRequest request) {
     if (isComplete() || edit.zones().stream().noneMatch(FullZone.class::isInstance)) {
       return edit;
     }
-    refuseIf(
-        edit,
-        this::hasUnexpectedKeys,
-        Refused.Kind.MOVING,
-        "the DNSSEC keys of a deleted zone of this name are being reassigned: retry in a moment");
+    refuseIf(edit, this::hasUnexpectedKeys, Refused.Kind.MOVING, SETTINGS_IN_TRANSITION);
     var completed =
         merged(edit)
             .withVersions(state::signed)

@@ -7,6 +7,9 @@ public enum Feature {
   /// follow a zone's name to another group.
   DRIVEN_MOVES,
 
+  /// A settings change can require that a zone does not exist.
+  ABSENT_ZONES,
+
   /// The state of a node's vault includes the node's external vaults and retention period.
   VAULT_CONFIGURATIONS;
 

@@ -16,6 +16,7 @@ import io.swarmdns.proto.MovedOutcomes;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.ReplacedTtl;
 import io.swarmdns.proto.SettingKey;
+import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SnapshotHeader;
 import io.swarmdns.raft.log.EntryFailedException;
 import io.swarmdns.raft.log.LogSnapshot;
@@ -441,7 +442,7 @@ public final class GroupState extends GroupContents implements LogStateMachine {
     if (before.isPresent()) {
       return before.get();
     }
-    var rejection = SettingsValidator.rejection(settings, change);
+    var rejection = SettingsValidator.rejection(settings, change).or(() -> existingZone(change));
     if (rejection.isEmpty() && EntryRules.of(entry).tracksReferences()) {
       var references = new SettingReferences(settings);
       rejection =
@@ -469,6 +470,13 @@ public final class GroupState extends GroupContents implements LogStateMachine {
     }
     remember(change.getRequestId(), entry, result, List.of());
     return result;
+  }
+
+  private Optional<String> existingZone(SettingsChange change) {
+    return change.getAbsentZonesList().stream()
+        .filter(zone -> has(ZoneId.parse(zone)))
+        .findFirst()
+        .map(zone -> "another request has created the zone " + zone);
   }
 
   private void remember(

@@ -210,8 +210,8 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
     if (refused.isPresent()) {
       return new EditOutcome.Rejected(refused.get());
     }
-    var outcome = send(job, edit, loaded.version());
-    if (job.header().getRestoreKeys() && outcome instanceof EditOutcome.Committed) {
+    var outcome = send(job, edit.setRestoresZone(job.header().getRestoreKeys()), loaded.version());
+    if (edit.getRestoresZone() && outcome instanceof EditOutcome.Committed) {
       // After a failure, the zone is not delegated, which is reported as for any other zone.
       var _ = names.lifetimes().restoreDelegation(edit.getAuthor(), job.zone());
     }

@@ -2,6 +2,7 @@ package io.swarmdns.authority.submit;
 
 import io.swarmdns.authority.settings.DelegationSettings;
 import io.swarmdns.authority.settings.DeletedZoneKeys;
+import io.swarmdns.authority.settings.Feature;
 import io.swarmdns.authority.settings.SettingKind;
 import io.swarmdns.authority.settings.SettingKinds;
 import io.swarmdns.authority.settings.Settings;
@@ -164,7 +165,12 @@ public record ZoneLifetimes(GroupContext rootGroup, SettingsWriter settings) {
       endDelegations(now, zone, change);
       change.mergeFrom(advance(now, zone, Lifetime.ZONE_EXISTS, Lifetime.ZONE_DELETED).build());
     }
-    return ifNeeded(change.addAbsent(Settings.key(Kind.PLACED_ZONE, zone.toString())));
+    // The zone may return before this change is committed, and then needs its settings.
+    change.addAbsent(Settings.key(Kind.PLACED_ZONE, zone.toString()));
+    if (now.supports(Feature.ABSENT_ZONES)) {
+      change.addAbsentZones(zone.toString());
+    }
+    return ifNeeded(change);
   }
 
   /// Ends the managed delegations in a deleted zone, and has its own removed from its parent zone.

@@ -168,6 +168,7 @@ final class GroupStateModelCheck {
                 "",
                 new EditSource.User(HistoryRecord.Source.CLIENT),
                 GuardedAuthor.CLUSTER,
+                false,
                 List.of(),
                 List.of(zone)));
     now += random.nextInt(3);

@@ -568,6 +568,7 @@ final class SimNode {
         "",
         new EditSource.User(HistoryRecord.Source.CLIENT),
         GuardedAuthor.CLUSTER,
+        false,
         edit.preconditions(),
         zones);
   }
