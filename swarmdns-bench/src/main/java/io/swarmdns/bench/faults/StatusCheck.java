@@ -74,8 +74,9 @@ record StatusCheck(Path swarmctl, Map<Integer, String> zones) {
 
   private Optional<String> compare(BenchNode node) throws IOException, InterruptedException {
     // At normal priority, several starting JVMs would starve the nodes and cause elections.
+    // On a saturated machine, the start then takes most of the timeout.
     var command =
-        new ProcessBuilder("timeout", "20", "nice", "-n12", swarmctl.toString(), "status")
+        new ProcessBuilder("timeout", "90", "nice", "-n12", swarmctl.toString(), "status")
             .redirectErrorStream(true);
     command.environment().put("SWARMCTL_SOCKET", node.home().adminSocket().toString());
     String status;
