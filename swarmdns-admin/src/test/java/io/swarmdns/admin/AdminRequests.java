@@ -30,7 +30,7 @@ public final class AdminRequests {
       ns 300 A 192.0.2.1
       """;
 
-  static EditProgress edit(TestNode at, ZoneEdit.Builder... zones) {
+  public static EditProgress edit(TestNode at, ZoneEdit.Builder... zones) {
     var changeset = Changeset.newBuilder().setRequestId(at.requestId());
     for (var zone : zones) {
       changeset.addZones(zone);
@@ -55,7 +55,7 @@ public final class AdminRequests {
     return createZone(origin).setGroup(group);
   }
 
-  static ZoneEdit.Builder createZone(String origin) {
+  public static ZoneEdit.Builder createZone(String origin) {
     return ZoneEdit.newBuilder().setOrigin(origin).setCreate(ZoneText.newBuilder().setText(ZONE));
   }
 
@@ -70,7 +70,7 @@ public final class AdminRequests {
         .setOperations(Operations.newBuilder().addOperations(Operation.newBuilder().setSet(set)));
   }
 
-  static void assertCommitted(EditProgress progress) {
+  public static void assertCommitted(EditProgress progress) {
     assertTrue(progress.hasCommitted(), progress.toString());
   }
 

@@ -81,7 +81,7 @@ public record GroupContext(
   }
 
   /// Like [#catchUp], but returns false instead of throwing.
-  boolean tryCatchUp() {
+  public boolean tryCatchUp() {
     try {
       catchUp();
       return true;

@@ -7,8 +7,8 @@ import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.ApiEditSubmitter;
 import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.Json;
+import io.swarmdns.admin.http.JsonFields;
 import io.swarmdns.admin.http.Route;
-import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.ExportRequest;
@@ -82,10 +82,15 @@ final class ZoneRoutes {
 
   private static void change(ApiCall call) throws IOException, InterruptedException {
     var fields = call.readJson();
+    inSteps(call).run(() -> apply(call, fields));
+    call.replyEmpty();
+  }
+
+  private static void apply(ApiCall call, JsonFields fields)
+      throws IOException, InterruptedException {
     var zone = GetZoneAction.info(call);
     var properties = new ZoneProperties(call, call.zone(), fields);
     var primaries = new ZonePrimaries(call, fields, new ZoneJson(call.settings(), zone));
-    requireNotMoving(call);
     properties.check(zone);
     primaries.check();
     var patches = new ZoneReplacement(call, fields).patches(primaries.kind());
@@ -106,25 +111,19 @@ final class ZoneRoutes {
     properties.changeSigning(zone);
     catalog.startProducing();
     properties.makePublic(zone);
-    call.replyEmpty();
   }
 
   private static void delete(ApiCall call) throws IOException, InterruptedException {
-    var zone = GetZoneAction.info(call);
     if (call.isDryRun()) {
-      call.reply(planRemoval(call, zone));
+      call.reply(planRemoval(call, GetZoneAction.info(call)));
     } else {
-      requireNotMoving(call);
-      remove(call, zone);
+      inSteps(call).run(() -> remove(call, GetZoneAction.info(call)));
       call.replyEmpty();
     }
   }
 
-  /// A move would refuse a later step of the request, after the first steps have taken effect.
-  private static void requireNotMoving(ApiCall call) {
-    if (call.settings().isMoving(call.zone())) {
-      throw ApiException.of(ZoneMessages.moving(call.zone()));
-    }
+  private static StepwiseChange inSteps(ApiCall call) {
+    return new StepwiseChange(call.cluster().rootGroup(), call.zone());
   }
 
   /// The plan of a zone that must first be detached has no lines.
