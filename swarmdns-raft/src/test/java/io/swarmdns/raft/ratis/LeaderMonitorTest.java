@@ -115,15 +115,20 @@ final class LeaderMonitorTest {
   @Test
   void aVoterThatIsBeingRemovedStillVotes() throws Exception {
     var candidates = awaitEqualLogs(cluster.start(4));
-    rejectEntries((_, entry) ->
-        entry.hasConfigurationEntry() && entry.getConfigurationEntry().getOldPeersCount() == 0);
-    var _ = cluster.log("n0").changeMembers(new MemberChange.Remove(candidates.getFirst()));
+    var leaving = candidates.getFirst();
+    rejectRequests((_, request) -> hasFinalConfiguration(request));
+    var _ = cluster.log("n0").changeMembers(new MemberChange.Remove(leaving));
     for (var peer : candidates) {
       var division = cluster.engine(peer).division().orElseThrow();
       cluster.await(
           peer + " has the joint configuration",
           () -> !division.getRaftConf().getPreviousPeers().isEmpty());
     }
+    // If this voter lost the leader after all candidates, only the timer of Ratis would try again.
+    rejectRequests(
+        (receiver, request) -> receiver.equals(leaving) || hasFinalConfiguration(request));
+    cluster.await(
+        leaving + " has lost the leader", () -> cluster.log(leaving).status().leader().isEmpty());
     cluster.stop("n0");
     cluster.propose("after");
   }
@@ -202,19 +207,25 @@ final class LeaderMonitorTest {
 
   /// Commits an entry that n0 never delivers to one follower.
   private void commitWithout(String follower) throws Exception {
-    rejectEntries((receiver, _) -> receiver.equals(follower));
+    rejectRequests(
+        (receiver, request) -> receiver.equals(follower) && request.getEntriesCount() > 0);
     cluster.propose("missed");
   }
 
-  /// Fails each request of n0 whose receiver and one of whose entries meet the condition.
-  private static void rejectEntries(BiPredicate<String, LogEntryProto> condition) {
+  private static boolean hasFinalConfiguration(AppendEntriesRequestProto request) {
+    return request.getEntriesList().stream()
+        .filter(LogEntryProto::hasConfigurationEntry)
+        .anyMatch(entry -> entry.getConfigurationEntry().getOldPeersCount() == 0);
+  }
+
+  /// Fails each request of n0 that meets the condition, whose first argument is the receiver.
+  private static void rejectRequests(BiPredicate<String, AppendEntriesRequestProto> condition) {
     CodeInjectionForTesting.put(
         APPEND_ENTRIES,
         (local, remote, arguments) -> {
           if (remote.toString().equals("n0")
               && arguments[1] instanceof AppendEntriesRequestProto request
-              && request.getEntriesList().stream()
-                  .anyMatch(entry -> condition.test(local.toString(), entry))) {
+              && condition.test(local.toString(), request)) {
             throw new IllegalStateException("thrown by the test");
           }
           return true;
