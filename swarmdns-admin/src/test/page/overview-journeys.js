@@ -92,6 +92,19 @@ test("the overview shows a long problem completely, with its remedy", async (t) 
   assert.ok(await text.evaluate((element) => element.scrollHeight <= element.clientHeight));
 });
 
+test("a selected problem keeps the focus when its text changes", async (t) => {
+  const problem = { code: "disk", severity: "WARNING", subject: "cluster", title: "Disk", nodes: [], zone: "" };
+  const problems = (message) => [{ ...problem, message, remedy: "", manual: "", since_millis: 1 }];
+  const tab = await openWithStatus(t, "swarm?problem=disk%20cluster", {
+    problems: problems("the disk is nearly full"),
+  });
+  await see("the disk is nearly full", tab.locator(".remedy:focus"));
+  const status = { ...(await api("GET", "swarm")), problems: problems("the disk is full") };
+  await tab.evaluate(`import("./api.js").then(({ events }) =>
+    events.dispatchEvent(new CustomEvent("swarm", { detail: ${JSON.stringify({ status, others: [] })} })))`);
+  await see("the disk is full", tab.locator(".remedy:focus"));
+});
+
 test("the overview of a large cluster names the checks that it omits", async (t) => {
   const manyZones = await openWithStatus(t, "overview", { zones: "10001" });
   await see("So many zones are checked only on request", manyZones);

@@ -32,14 +32,19 @@ export function put(element, ...children) {
 
 /**
  * Like put, but does nothing if the content is unchanged, which preserves text selections and animations. Details that
- * the user has opened stay open.
+ * the user has opened stay open, and an element with an ID or a label keeps the focus.
  */
 export function update(element, ...children) {
   const opened = [...element.querySelectorAll("details[open] > summary")].map(({ textContent }) => textContent);
   const next = put(element.cloneNode(), children);
   for (const summary of next.querySelectorAll("details > summary"))
     if (opened.includes(summary.textContent)) summary.parentElement.open = true;
-  if (!next.isEqualNode(element)) put(element, [...next.childNodes]);
+  if (next.isEqualNode(element)) return;
+  const identity = ({ id, ariaLabel }) => id || ariaLabel;
+  const focused = element.contains(document.activeElement) && identity(document.activeElement);
+  put(element, [...next.childNodes]);
+  if (focused)
+    [...element.querySelectorAll("*")].find((child) => identity(child) === focused)?.focus({ preventScroll: true });
 }
 
 /** @param {string} [label] the name for screen readers, if the text is not sufficient */

@@ -119,7 +119,7 @@ export function problemPanel(problems, selected) {
       dot(shapeOf(problem)),
       h(
         "div.remedy",
-        { tabindex: -1, autofocus: problemId(problem) === selected },
+        { id: encodeURIComponent(problemId(problem)), tabindex: -1, autofocus: problemId(problem) === selected },
         h("b", problemTitle(problem)),
         h("p", problemSentences(problem)),
         h(

@@ -93,7 +93,6 @@ class SteeringView {
   }
 
   draw() {
-    const focused = document.activeElement.ariaLabel;
     const text = this.#filter.value.trim().toLowerCase();
     const matches = (...words) => words.join(" ").toLowerCase().includes(text);
     const pools = this.#pools.filter(({ pool }) => matches(label(pool), ...pool.targets.map(({ address }) => address)));
@@ -116,8 +115,6 @@ class SteeringView {
         h("p.soft", `Use the filter to see ${count(pools.length - POOLS_SHOWN, "more pool")}.`),
     );
     update(this.#policyPanel, this.#policyTable(this.#policies.filter((policy) => matches(label(policy)))));
-    if (focused && document.activeElement === document.body)
-      [...document.querySelectorAll("main button")].find(({ ariaLabel }) => ariaLabel === focused)?.focus();
   }
 
   /** A button can outlive the definition that it was drawn for, so it looks up the current one. */
