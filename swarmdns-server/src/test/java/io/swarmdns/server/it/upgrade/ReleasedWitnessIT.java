@@ -158,7 +158,9 @@ class ReleasedWitnessIT {
   private static Optional<LogStatus> status(TestNode node, int group)
       throws ReflectiveOperationException {
     var member = (ClusterNode) field(field(node.inProcess().node(), "mode"), "node");
-    return ((LocalGroups) member.localCopies()).get(group).map(held -> held.group().status());
+    var held = ((LocalGroups) member.localCopies()).get(group).orElse(null);
+    boolean isOpen = held != null && field(held.group(), "opened") != null;
+    return isOpen ? Optional.of(held.group().status()) : Optional.empty();
   }
 
   private static Object field(Object owner, String name) throws ReflectiveOperationException {
