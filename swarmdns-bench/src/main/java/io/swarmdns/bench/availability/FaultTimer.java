@@ -17,6 +17,7 @@ record FaultTimer(Duration roundTrip, Random random) {
   /// the figures show how late a response was.
   static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(15);
 
+  private static final Duration WARM_UP = Duration.ofSeconds(8);
   private static final Duration FAULT_MIN = Duration.ofMillis(2_500);
   private static final Duration NORMAL_FLOW_TIMEOUT = Duration.ofMinutes(1);
 
@@ -54,6 +55,14 @@ record FaultTimer(Duration roundTrip, Random random) {
       return effects;
     } finally {
       streams.forEach(RequestStream::close);
+    }
+  }
+
+  /// Sends requests for a while, and then until they flow normally. Their latency is not reported.
+  void warmUp(IoAction sender) throws IOException, InterruptedException {
+    try (var stream = RequestStream.start(sender)) {
+      Thread.sleep(WARM_UP);
+      awaitNormalFlow(List.of(stream), "after the warm-up");
     }
   }
 

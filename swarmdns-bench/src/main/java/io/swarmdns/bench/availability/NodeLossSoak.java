@@ -78,6 +78,7 @@ public final class NodeLossSoak extends ClusterBenchCommand {
           network.createCluster(program(), profile.homes(network, ports(), directory))) {
         var cluster = NodeLossCluster.prepare(processes);
         line.setRoundTrip(roundTrip());
+        warmUp(cluster, timer);
         runFaults(cluster, timer, report);
         checkCopies(cluster, report);
         new ClientTrials(cluster, timer.random(), directory).run(clientFaults, report);
@@ -92,6 +93,16 @@ public final class NodeLossSoak extends ClusterBenchCommand {
   private Duration roundTrip() {
     int byDefault = profile == Profile.WAN ? WAN_ROUND_TRIP_MILLIS : 0;
     return Duration.ofMillis(Objects.requireNonNullElse(roundTripMillis, byDefault));
+  }
+
+  /// Until they have compiled their code, four nodes on two cores cannot keep up with the workload.
+  private static void warmUp(NodeLossCluster cluster, FaultTimer timer)
+      throws IOException, InterruptedException {
+    var entries = cluster.processes().nodes().iterator();
+    for (Target.Group group : cluster.awaitGroups()) {
+      var entry = entries.next().home().dns();
+      timer.warmUp(() -> cluster.zone(group).update(entry));
+    }
   }
 
   private void runFaults(NodeLossCluster cluster, FaultTimer timer, NodeLossReport report)
