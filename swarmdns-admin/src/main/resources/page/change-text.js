@@ -5,7 +5,8 @@ import { h } from "./dom.js";
 import { count, localTimes, relative, unicodeName } from "./words.js";
 
 /**
- * @typedef {{ lines: string[] }} Plan
+ * @typedef {{ kind: string, sign: string, owner: string, type: string, data: string }} DiffEntry
+ * @typedef {{ lines: string[], summary: { entries: DiffEntry[] } }} Plan
  * @typedef {{ serial: number, serial_before: number, time_millis: string, request_id: string, comment: string,
  *   created: boolean, deleted: boolean, whole_zone: boolean, rrsets_changed: number,
  *   rrsets_authored?: number }} HistoryEntry
@@ -17,15 +18,24 @@ const DETAILED_RRSETS_MAX = 8;
 const DATA_CHARACTERS_MAX = 60;
 
 /**
- * Returns the diff lines of a plan. Omits the SOA record if only its serial has changed.
+ * Omits the SOA record if only its serial has changed.
+ * @template {Partial<DiffEntry> & { ttl_seconds?: number }} T
+ * @param {T[]} entries
+ */
+function withoutSerial(entries) {
+  const soa = entries.filter(({ kind, type }) => kind === "RECORD" && type === "SOA");
+  const rest = new Set(soa.map(({ ttl_seconds, data = "" }) => `${ttl_seconds} ${data.split(" ").toSpliced(2, 1)}`));
+  return soa.length === 2 && rest.size === 1 ? entries.filter((entry) => !soa.includes(entry)) : entries;
+}
+
+/**
+ * Returns the diff lines of a plan, each with the fields of its entry if it has one.
  * @param {Plan} plan
  */
-export function linesOf(plan) {
-  const lines = plan.lines.map((line) => line.replace(/ +(\d+) +IN (\S+) +/, " $1 $2 "));
-  const soa = lines.filter((line) => /^\S+ \d+ SOA /.test(line));
-  const rest = new Set(soa.map((line) => line.slice(1).split(" ").toSpliced(5, 1).join(" ")));
-  return soa.length === 2 && rest.size === 1 ? lines.filter((line) => !soa.includes(line)) : lines;
-}
+export const linesOf = ({ lines, summary }) =>
+  withoutSerial(
+    lines.map((line, i) => ({ ...summary.entries[i], text: line.replace(/ +(\d+) +IN (\S+) +/, " $1 $2 ") })),
+  );
 
 /** @type {Map<string, Promise<Plan[]>>} */
 const differences = new Map();
@@ -55,20 +65,18 @@ export function differenceOf(origin, { serial, request_id }) {
 export const keepsSerial = (entry) => entry.serial === entry.serial_before;
 
 /**
- * Returns nothing if the lines of the plan contain no records.
+ * Returns nothing if the entries contain no records.
  * @param {string} origin
- * @param {Plan} plan
+ * @param {DiffEntry[]} entries
  */
-export function describeRecords(origin, plan) {
-  const records = linesOf(plan)
-    .map((line) => line.match(/^([-+]) ?([^;]\S*) \d+ (\S+) (.*)/))
-    .filter((match) => match !== null);
-  const sets = [...new Set(records.map(([, , owner, type]) => `${unicodeName(relative(owner, origin))} ${type}`))];
+export function describeRecords(origin, entries) {
+  const records = withoutSerial(entries).filter(({ kind }) => kind === "RECORD");
+  const sets = [...new Set(records.map(({ owner, type }) => `${unicodeName(relative(owner, origin))} ${type}`))];
   if (sets.length === 0) return undefined;
   const [gone, added] = ["-", "+"].map((sign) =>
     records
-      .filter((each) => each[1] === sign)
-      .map((each) => each[4])
+      .filter((each) => each.sign === sign)
+      .map((each) => each.data)
       .join(", "),
   );
   const isShort = sets.length === 1 && gone !== added && gone.length + added.length < DATA_CHARACTERS_MAX;
@@ -88,11 +96,12 @@ export async function describeChange(origin, entry) {
   // An entry from an older release has only the total, which includes the SOA record.
   const authored = entry.rrsets_authored ?? entry.rrsets_changed - 1;
   const plan = authored <= DETAILED_RRSETS_MAX && (await differenceOf(origin, entry).catch(() => undefined));
-  if (!plan) return `${count(authored, "RRset")} changed`;
-  const records = describeRecords(origin, plan);
+  const entries = plan ? plan.summary.entries : [];
+  if (entries.length === 0) return `${count(authored, "RRset")} changed`;
+  const records = describeRecords(origin, entries);
   if (records) return records;
-  if (plan.lines.some((line) => /^.; automatic PTR/.test(line))) return "automatic PTR records configured";
-  const hasNotes = linesOf(plan).length > 0 && !entry.comment.startsWith("timed change ");
+  if (entries.some(({ kind }) => kind === "PTR_SOURCE")) return "automatic PTR records configured";
+  const hasNotes = withoutSerial(entries).length > 0 && !entry.comment.startsWith("timed change ");
   return hasNotes ? "comments or disabled records changed" : "no records changed";
 }
 

@@ -10,7 +10,8 @@ import { ownZones } from "./zone-troubles.js";
 /** @import { AuditEntry } from "./audit.js" */
 
 /**
- * @typedef {{ origin: string, lines: string[], rrsets: { owner: string, type: string }[],
+ * @typedef {{ origin: string, entries: import("./change-text.js").DiffEntry[],
+ *   rrsets: { owner: string, type: string }[],
  *   timetable: { event: string, time_millis: string }[] }} TimedChange
  */
 
@@ -51,10 +52,10 @@ async function upcoming() {
         .map((step) => ({ ...change, step })),
     )
     .sort((a, b) => Number(a.step.time_millis) - Number(b.step.time_millis));
-  const rows = steps.slice(0, UPCOMING_MAX).map(({ origin, lines, rrsets: [{ owner, type }, ...others], step }) => {
+  const rows = steps.slice(0, UPCOMING_MAX).map(({ origin, entries, rrsets: [{ owner, type }, ...others], step }) => {
     const subject = `${relative(owner, origin)} ${type}${others.length > 0 ? ` and ${others.length} more` : ""}`;
     const text =
-      step.event === "SWITCH" ? (describeRecords(origin, { lines }) ?? `switches ${subject}`) : `reverts ${subject}`;
+      step.event === "SWITCH" ? (describeRecords(origin, entries) ?? `switches ${subject}`) : `reverts ${subject}`;
     return row(`due ${when(step.time_millis)}`, zoneLink(origin), " ", text);
   });
   return steps.length > rows.length

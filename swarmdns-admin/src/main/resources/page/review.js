@@ -11,11 +11,9 @@ const LINES_MAX = 1000;
 
 /** Omits comments that are empty or have only changed their position in the RRset. */
 function withoutMovedComments(lines) {
-  const all = new Set(lines);
-  const opposite = (line) => (line[0] === "+" ? "-" : "+") + line.slice(1);
-  return lines.filter(
-    (line) => !/^.; \S+ \S+: /.test(line) || !(/^.; \S+ \S+: $/.test(line) || all.has(opposite(line))),
-  );
+  const all = new Set(lines.map(({ text }) => text));
+  const opposite = ({ sign, text }) => (sign === "+" ? "-" : "+") + text.slice(1);
+  return lines.filter((line) => line.kind !== "NOTE" || !line.sign || (line.data && !all.has(opposite(line))));
 }
 
 function changedLines(plan) {
@@ -37,7 +35,7 @@ function changedLines(plan) {
       { tabindex: 0, role: "group", "aria-label": "Changes" },
       shown
         .slice(0, LINES_MAX)
-        .map((line) => h(line.startsWith("+") ? "div.plus" : "div.minus", `${line[0]} ${line.slice(1)}`)),
+        .map(({ text }) => h(text.startsWith("+") ? "div.plus" : "div.minus", `${text[0]} ${text.slice(1)}`)),
     ),
   ];
 }

@@ -11,7 +11,8 @@ import { localInput, moment, relative, sentence, when } from "./words.js";
  * @typedef {{ owner: string, type: string }} RRsetKey
  * @typedef {{ event: string, time_millis: string, text: string }} TimetableEntry
  * @typedef {{ id: string, state: string, started: boolean, author: string, comment: string, problem: string,
- *   rrsets: RRsetKey[], lines: string[], timetable: TimetableEntry[] }} TimedChange
+ *   rrsets: RRsetKey[], lines: string[], entries: import("./change-text.js").DiffEntry[],
+ *   timetable: TimetableEntry[] }} TimedChange
  */
 
 const LISTED_MAX = 20;
@@ -120,10 +121,8 @@ export class TimedChanges {
    * @param {RRsetKey & { data: string }} record
    */
   tags({ owner, type, data }) {
-    const isAbout = (/** @type {string} */ line) =>
-      line.startsWith(`${owner} `, 1) && line.endsWith(` IN ${type} ${data}`);
     return this.#changes
-      .filter(({ lines }) => lines.some(isAbout))
+      .filter(({ entries }) => entries.some((each) => each.owner === owner && each.type === type && each.data === data))
       .slice(0, NAMED_MAX)
       .map(({ id, state }) => [" ", h("span.tag.tilde", `${STATE_LABELS[state]}: change ${id}`)]);
   }
@@ -161,7 +160,7 @@ export class TimedChanges {
         "div",
         h("b", names.join(", "), rrsets.length > NAMED_MAX && " and others"),
         ` ${STATE_LABELS[state]} by ${author}`,
-        planned && [` for ${moment(planned.time_millis)}: `, describeRecords(this.#origin, change)],
+        planned && [` for ${moment(planned.time_millis)}: `, describeRecords(this.#origin, change.entries)],
         next && next !== planned && `; ${when(next.time_millis)}, ${next.text}`,
         problem && h("div.hint.problem", state === "STOPPED" ? sentence(problem) : `It will stop: ${problem}`),
       ),

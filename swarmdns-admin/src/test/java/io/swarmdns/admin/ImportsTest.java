@@ -306,5 +306,20 @@ class ImportsTest {
     assertTrue(plan.getFirst().getSummary().getLinesLeftOut());
     assertEquals(29_999, plan.getFirst().getSummary().getRecordsAdded());
     assertEquals(DiffLines.LINES_MAX, lines(plan).lines().count());
+
+    var entries = plan.getFirst().getSummary().getEntriesList();
+    assertEquals(1_000, entries.size());
+    assertEquals(
+        lines(plan).lines().limit(1_000).map(line -> line.replaceAll("\\s+", " ")).toList(),
+        entries.stream()
+            .map(it ->
+                "%s%s %d IN %s %s"
+                    .formatted(
+                        it.getSign(),
+                        it.getOwner(),
+                        it.getTtlSeconds(),
+                        it.getType(),
+                        it.getData()))
+            .toList());
   }
 }

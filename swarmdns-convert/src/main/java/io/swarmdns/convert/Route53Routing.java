@@ -6,6 +6,7 @@ import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.steer.Target;
+import io.swarmdns.zone.text.Problem;
 import io.swarmdns.zone.text.Problems;
 import io.swarmdns.zone.text.RecordTypes;
 import java.util.ArrayList;
@@ -70,7 +71,10 @@ final class Route53Routing {
         validate(sets);
         convert(owner, sets);
       } catch (IllegalArgumentException e) {
-        problems.error(file, sets.getFirst().line(), owner + ": " + e.getMessage(), "");
+        var message = String.valueOf(e.getMessage());
+        problems.add(
+            new Problem(Problem.Severity.ERROR, file, sets.getFirst().line(), message, "")
+                .at(owner.toString(), ""));
       }
     });
     if (!checks.isEmpty()) {

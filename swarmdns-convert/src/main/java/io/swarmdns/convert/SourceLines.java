@@ -66,7 +66,10 @@ public final class SourceLines implements ClientInterceptor {
   }
 
   private List<TextProblem> translate(List<TextProblem> problems) {
-    return problems.stream().map(this::translate).filter(each -> !reported.contains(each)).toList();
+    return problems.stream()
+        .map(this::translate)
+        .filter(each -> !reported.contains(each.toBuilder().clearZone().build()))
+        .toList();
   }
 
   private TextProblem translate(TextProblem problem) {
@@ -86,8 +89,13 @@ public final class SourceLines implements ClientInterceptor {
     if (piece.hasRefused()) {
       result.setRefused(translate(piece.getRefused()));
     } else if (piece.hasSummary()) {
-      var warnings = translate(piece.getSummary().getWarningsList());
-      result.getSummaryBuilder().clearWarnings().addAllWarnings(warnings);
+      var summary = piece.getSummary();
+      result
+          .getSummaryBuilder()
+          .clearWarnings()
+          .addAllWarnings(translate(summary.getWarningsList()))
+          .clearDiagnostics()
+          .addAllDiagnostics(translate(summary.getDiagnosticsList()));
     }
     return result.build();
   }
@@ -97,8 +105,13 @@ public final class SourceLines implements ClientInterceptor {
     if (progress.hasRefused()) {
       result.setRefused(translate(progress.getRefused()));
     } else if (progress.hasImporting()) {
-      var warnings = translate(progress.getImporting().getWarningsList());
-      result.getImportingBuilder().clearWarnings().addAllWarnings(warnings);
+      var importing = progress.getImporting();
+      result
+          .getImportingBuilder()
+          .clearWarnings()
+          .addAllWarnings(translate(importing.getWarningsList()))
+          .clearDiagnostics()
+          .addAllDiagnostics(translate(importing.getDiagnosticsList()));
     }
     return result.build();
   }

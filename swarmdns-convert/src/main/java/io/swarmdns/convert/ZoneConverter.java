@@ -228,6 +228,8 @@ public final class ZoneConverter {
         var text =
             TextProblem.newBuilder()
                 .setCode(severity == Problem.Severity.ERROR ? "invalid" : "record")
+                .setOwner(problem.owner())
+                .setType(problem.type())
                 .setMessage(problem.message())
                 .setAdvice(advice);
         texts.add(SourceLines.locate(text.build(), source.name(), problem.file(), problem.line()));

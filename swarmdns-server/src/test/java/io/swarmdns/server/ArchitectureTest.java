@@ -16,6 +16,7 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.cluster.clock.ClockMonitor;
@@ -147,6 +148,30 @@ class ArchitectureTest {
                                 .getTarget()
                                 .getFullName()
                                 .contains("(io.swarmdns.zone.name.DomainName"))))
+        .check(CLASSES);
+  }
+
+  /// `FindingTexts` derives these fields from `diagnostics`, and would overwrite them.
+  @Test
+  void handlersDoNotSetTheTextsOfFindings() {
+    var setters = Set.of("setAdvice", "setWarning", "addWarnings", "addAllWarnings");
+    noClasses()
+        .that()
+        .doNotHaveSimpleName("FindingTexts")
+        .should()
+        .callMethodWhere(
+            DescribedPredicate.<JavaMethodCall>describe(
+                "a text is set in a reply with diagnostics",
+                call -> {
+                  var builder = call.getTargetOwner();
+                  // The `warnings` of a change are findings themselves.
+                  boolean isOfRecords =
+                      call.getName().endsWith("Warnings")
+                          && builder.tryGetMethod("addWarningsBuilder").isPresent();
+                  return setters.contains(call.getName())
+                      && builder.tryGetMethod("addDiagnosticsBuilder").isPresent()
+                      && !isOfRecords;
+                }))
         .check(CLASSES);
   }
 

@@ -95,9 +95,9 @@ final class WholePlan {
   /// A node follows only the changes of the zones that it holds, so a later node can have further
   /// warnings about a zone.
   private static PlanSummary merged(PlanSummary first, PlanSummary later) {
-    var warnings = new LinkedHashSet<>(first.getWarningsList());
-    warnings.addAll(later.getWarningsList());
-    return first.toBuilder().clearWarnings().addAllWarnings(warnings).build();
+    var warnings = new LinkedHashSet<>(first.getDiagnosticsList());
+    warnings.addAll(later.getDiagnosticsList());
+    return first.toBuilder().clearDiagnostics().addAllDiagnostics(warnings).build();
   }
 
   private static BlockingClientCall<PlanPart, PlanPiece> send(
@@ -119,7 +119,7 @@ final class WholePlan {
     for (var piece : pieces) {
       for (var zone : piece) {
         var verdict = Objects.requireNonNull(verdicts.get(zone.getOrigin()));
-        session.warn(verdict.getWarningsList().stream().filter(printed::add).toList(), "");
+        session.warn(verdict.getDiagnosticsList().stream().filter(printed::add).toList(), "");
         ZoneChangePlan.printEffects(session, verdict);
       }
     }

@@ -5,6 +5,7 @@ import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.proto.ApplySettingsReply;
 import io.swarmdns.proto.ApplySteeringReply;
 import io.swarmdns.proto.CreateTokenReply;
+import io.swarmdns.proto.DelegationReply;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.ExportSettingsReply;
 import io.swarmdns.proto.GrantInfo;
@@ -48,6 +49,7 @@ public final class DiagnosticList {
           case ZoneSigning it -> it.getDiagnosticsList();
           case ExportSettingsReply it -> it.getDiagnosticsList();
           case ApplySettingsReply it -> it.getDiagnosticsList();
+          case DelegationReply it -> it.getDiagnosticsList();
           case ProtectionStatus it -> it.getDiagnosticsList();
           case ViewInfo it -> it.getDiagnosticsList();
           case ZonePrivacyReply it -> it.getDiagnosticsList();

@@ -98,7 +98,7 @@ public final class EditDiff {
   }
 
   void printWarnings(CommandSession session) {
-    zones.forEach(zone -> session.warn(zone.summary().getWarningsList(), ""));
+    zones.forEach(zone -> session.warn(zone.summary().getDiagnosticsList(), ""));
   }
 
   /// Prints the commands that undo the edit. A preview's serial would be unsuitable, because

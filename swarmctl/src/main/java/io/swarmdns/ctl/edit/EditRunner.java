@@ -44,8 +44,7 @@ public final class EditRunner implements EditSubmitter.Listener {
   private boolean isDiffKnown;
   private boolean isProgressShown;
   private int retries;
-  private final Set<Object> warned = new HashSet<>();
-  private final List<String> previewed = new ArrayList<>();
+  private final Set<TextProblem> warned = new HashSet<>();
   private boolean changedNothing;
   private int unappliedRRsets;
   private Refused.Kind refusal = Refused.Kind.KIND_UNSPECIFIED;
@@ -84,20 +83,8 @@ public final class EditRunner implements EditSubmitter.Listener {
   /// Suppresses the warnings that the preview of the edit has already printed.
   public EditRunner afterPreview(PlanSummary preview) {
     unappliedRRsets = preview.getUnappliedRrsets();
-    warned.add(preview.getWarning());
-    warned.addAll(preview.getWarningsList());
-    previewed.add(preview.getWarning());
-    preview.getWarningsList().forEach(warning -> previewed.add(warning.getMessage()));
+    warned.addAll(preview.getDiagnosticsList());
     return this;
-  }
-
-  /// A commit joins the warnings about a whole zone into one text, but a preview lists them.
-  private String withoutPreviewed(String joined) {
-    var rest = "; " + joined + "; ";
-    for (var message : previewed) {
-      rest = rest.replace("; " + message + "; ", "; ");
-    }
-    return rest.replaceAll("^; |; $", "");
   }
 
   /// Submits the edit and reports the result. With `--dry-run`, only prints a preview.
@@ -232,13 +219,11 @@ public final class EditRunner implements EditSubmitter.Listener {
     bulkZone = zone;
     var messages = ofBatch.map(BatchResult::getProgressList).orElse(List.of());
     for (var message : messages) {
-      if (warned.add(message.getImporting().getWarning())) {
-        session.warn(withoutPreviewed(message.getImporting().getWarning()));
+      var findings = new ArrayList<>(message.getImporting().getDiagnosticsList());
+      if (!(call instanceof ChangesetCall)) { // The preview of an import has shown these warnings.
+        findings.removeAll(message.getImporting().getWarningsList());
       }
-      if (call instanceof ChangesetCall) { // The preview of an import has shown its warnings.
-        session.warn(
-            message.getImporting().getWarningsList().stream().filter(warned::add).toList(), "");
-      }
+      warnOnce(findings, "");
     }
     for (var message : messages) {
       if (message.hasCommitted()) {
@@ -340,10 +325,7 @@ public final class EditRunner implements EditSubmitter.Listener {
   public void importing(ImportProgress progress) {
     session.cluster().diagnostics().addFrom(progress);
     unappliedRRsets = Math.max(unappliedRRsets, progress.getUnappliedRrsets());
-    if (warned.add(progress.getWarning())) {
-      session.warn(withoutPreviewed(progress.getWarning()));
-    }
-    session.warn(progress.getWarningsList().stream().filter(warned::add).toList(), file);
+    warnOnce(progress.getDiagnosticsList(), file);
     showProgress(
         progress.getBytesToReplicate() > 0
             ? "replicated %,d of %,d bytes"
@@ -351,6 +333,10 @@ public final class EditRunner implements EditSubmitter.Listener {
             : "received %,d bytes, %s"
                 .formatted(
                     progress.getBytesReceived(), Plural.of(progress.getRecords(), "record")));
+  }
+
+  private void warnOnce(List<TextProblem> findings, String source) {
+    session.warn(findings.stream().filter(warned::add).toList(), source);
   }
 
   /// Shows a line on a terminal until the next call.

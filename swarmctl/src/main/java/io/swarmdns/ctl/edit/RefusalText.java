@@ -6,14 +6,10 @@ import io.swarmdns.proto.TextProblem;
 import io.swarmdns.system.Plural;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /// Formats the rejection of an edit: one line, or one line per problem and a closing line. A
 /// problem line begins with the file name and line number, if they are known.
-final class RefusalText {
-  /// Finds a remedy that the node has included in its message.
-  private static final Pattern REMEDY_IN_MESSAGE = Pattern.compile("swarmctl |\\bretry\\b|; ");
-
+public final class RefusalText {
   /// The general description of a kind of rejection.
   ///
   /// @param remedy empty if there is no general remedy
@@ -45,17 +41,14 @@ final class RefusalText {
     return lines;
   }
 
-  private static String text(TextProblem problem) {
+  public static String text(TextProblem problem) {
     return Printable.of(problem.getMessage()) + advice(problem);
   }
 
   /// Returns the general remedy, unless the node has given a specific one.
   private static String missingRemedy(Refused refused) {
     boolean hasRemedy =
-        refused.getProblemsList().stream()
-            .anyMatch(problem ->
-                !advice(problem).isEmpty()
-                    || REMEDY_IN_MESSAGE.matcher(problem.getMessage()).find());
+        refused.getProblemsList().stream().anyMatch(problem -> !problem.getAdvice().isEmpty());
     // The node's remedies know nothing of the options --request-id and --zones.
     boolean isEssential = refused.getKind() == Refused.Kind.EXPIRED || isPattern(refused);
     return hasRemedy && !isEssential ? "" : remedy(refused);

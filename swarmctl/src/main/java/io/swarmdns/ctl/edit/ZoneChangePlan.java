@@ -111,9 +111,7 @@ public record ZoneChangePlan(
       session.print(revertedLine(summary.getReverted()));
     }
     session.print(summaryLine(summary, firstLines));
-    session.cluster().diagnostics().addFrom(summary);
-    session.warn(summary.getWarning());
-    session.warn(summary.getWarningsList(), file);
+    session.warn(summary.getDiagnosticsList(), file);
   }
 
   /// Adds the counts, the warnings and the effects of a further zone to the summary of the first.
@@ -123,7 +121,7 @@ public record ZoneChangePlan(
             .setRecordsAdded(first.getRecordsAdded() + further.getRecordsAdded())
             .setRecordsRemoved(first.getRecordsRemoved() + further.getRecordsRemoved())
             .setLinesLeftOut(first.getLinesLeftOut() || further.getLinesLeftOut())
-            .addAllWarnings(further.getWarningsList());
+            .addAllDiagnostics(further.getDiagnosticsList());
     if (!further.getWarning().isEmpty()) {
       all.setWarning(
           (first.getWarning().isEmpty() ? "" : first.getWarning() + "; ") + further.getWarning());

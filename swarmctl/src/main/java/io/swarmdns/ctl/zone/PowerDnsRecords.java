@@ -5,6 +5,7 @@ import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.edit.ExportedRecord;
+import io.swarmdns.ctl.edit.RefusalText;
 import io.swarmdns.ctl.edit.SubmissionResult;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
@@ -180,7 +181,7 @@ record PowerDnsRecords(CommandSession session, String origin) {
           lines.add(
               "the %s record of %s was not converted and has no effect:"
                   .formatted(type, first.name()));
-          refused.getProblemsList().forEach(it -> lines.add("  " + Printable.of(it.getMessage())));
+          refused.getProblemsList().forEach(it -> lines.add("  " + RefusalText.text(it)));
           lines.add(
               "  to give up the record: %s %s %s"
                   .formatted(

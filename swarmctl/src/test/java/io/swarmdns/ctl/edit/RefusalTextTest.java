@@ -41,9 +41,10 @@ final class RefusalTextTest {
   void theGeneralRemedyIsAddedOnlyIfTheNodeGivesNone() {
     assertEquals(
         List.of("a.: rejected: busy; retry later"), lines(Refused.Kind.OVERLOADED, "", "busy"));
+    var refused = Refused.newBuilder().setKind(Refused.Kind.OVERLOADED).setOrigin("a.");
+    refused.addProblemsBuilder().setMessage("busy").setAdvice("retry soon");
     assertEquals(
-        List.of("a.: rejected: busy: retry soon"),
-        lines(Refused.Kind.OVERLOADED, "", "busy: retry soon"));
+        List.of("a.: rejected: busy (retry soon)"), RefusalText.lines(refused.build(), ""));
   }
 
   @Test

@@ -1,8 +1,8 @@
 package io.swarmdns.admin.access;
 
-import io.swarmdns.admin.rpc.Diagnostics;
 import io.swarmdns.admin.rpc.GrantValidator;
 import io.swarmdns.authority.acl.ZoneSelection;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.Grant;
@@ -25,14 +25,15 @@ import java.util.stream.Stream;
 public record GrantAdvice(ZoneLocator locator, Settings settings, Set<ZoneId> plannedZones) {
   public List<TextProblem> of(Grant grant) {
     var privacyCode =
-        grant.getVerbsList().contains(Verb.QUERY) ? "grant-without-effect" : "query-grant-missing";
+        grant.getVerbsList().contains(Verb.QUERY)
+            ? FindingCode.GRANT_WITHOUT_EFFECT
+            : FindingCode.QUERY_GRANT_MISSING;
     var zone = grant.getZonesCount() == 1 ? grant.getZones(0) : "";
     return Stream.of(
-            Diagnostics.of(
-                "grant-overridden",
+            FindingCode.GRANT_OVERRIDDEN.of(
                 OverriddenGrants.warning(grant, GrantHandler.numbered(settings)).orElse("")),
             advice(grant),
-            Diagnostics.of(privacyCode, privacyAdvice(grant)))
+            privacyCode.of(privacyAdvice(grant)))
         .filter(each -> !each.getMessage().isEmpty())
         .map(each -> each.toBuilder().setZone(zone).build())
         .toList();
@@ -54,13 +55,11 @@ public record GrantAdvice(ZoneLocator locator, Settings settings, Set<ZoneId> pl
   private TextProblem advice(Grant grant) {
     if (grant.getVerbsList().contains(Verb.UPDATE) && acceptsUnsigned(grant)) {
       return isOpen(grant)
-          ? Diagnostics.of(
-              "open-grant",
+          ? FindingCode.OPEN_GRANT.of(
               "this grant allows unsigned updates from anybody"
                   + (grant.getZonesCount() == 0 ? ", in every public zone" : "")
                   + "; require a TSIG key with --key")
-          : Diagnostics.of(
-              "unsigned-updates",
+          : FindingCode.UNSIGNED_UPDATES.of(
               "this grant allows unsigned updates, but source addresses can be spoofed; require a TSIG key with --key");
     }
     var missing =
@@ -68,8 +67,7 @@ public record GrantAdvice(ZoneLocator locator, Settings settings, Set<ZoneId> pl
             .map(ZoneId::parse)
             .filter(zone -> !hasZoneAtOrBelow(zone))
             .findFirst();
-    return Diagnostics.of(
-        "no-such-zone",
+    return FindingCode.NO_SUCH_ZONE.of(
         missing
             .map(zone ->
                 "zone "

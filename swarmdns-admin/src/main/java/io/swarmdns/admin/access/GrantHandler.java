@@ -1,14 +1,14 @@
 package io.swarmdns.admin.access;
 
+import io.swarmdns.admin.finding.change.ViewWarnings;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.admin.rpc.Diagnostics;
 import io.swarmdns.admin.rpc.GrantValidator;
 import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.admin.rpc.ZoneListCheck;
-import io.swarmdns.admin.zone.edit.ViewWarnings;
 import io.swarmdns.authority.acl.MetadataAcl;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.settings.GrantNumbers;
 import io.swarmdns.authority.settings.MetadataEntries;
 import io.swarmdns.authority.settings.Settings;
@@ -53,18 +53,17 @@ public record GrantHandler(AdminContext context) {
     var warnings =
         new ArrayList<>(
             new GrantAdvice(context.locator(), context.clusterSettings(), Set.of()).of(grant));
-    ofViews.ofSettingsSince(before).forEach(text -> warnings.add(Diagnostics.of("access", text)));
+    warnings.addAll(ofViews.ofSettingsSince(before));
     if (GrantAdvice.isOpen(grant)
         && grant.getNetworksCount() == 0
         && !grant.getVerbsList().contains(Verb.UPDATE)) {
       warnings.add(
-          Diagnostics.of(
-              "open-grant", "this grant has neither keys nor networks, so it applies to anybody"));
+          FindingCode.OPEN_GRANT.of(
+              "this grant has neither keys nor networks, so it applies to anybody"));
     }
     return find(context.clusterSettings(), grant)
         .map(GrantHandler::info)
         .orElseGet(GrantInfo::newBuilder)
-        .setAdvice(Diagnostics.text(warnings))
         .addAllDiagnostics(warnings)
         .build();
   }

@@ -6,6 +6,7 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.NodeTable;
 import io.swarmdns.admin.rpc.SettingsChanges;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.settings.ExpiredJoinTokens;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.peer.enrolment.JoinToken;
@@ -68,18 +69,15 @@ public record JoinTokenHandler(AdminContext context) {
                     .setExpiresMillis(expires)
                     .setCreatedBy(actor.author()));
     context.change(actor, now -> createChange(now, kept));
-    return CreateTokenReply.newBuilder()
-        .setToken(token.text())
-        .setId(id)
-        .setExpiresMillis(expires)
-        .setWarning(
-            addresses.stream().allMatch(HostPort::isLoopback)
-                ? "other machines cannot join with this token, because the"
-                    + " primary nodes advertise the loopback address "
-                    + addresses.getFirst().host()
-                    + "; set swarm.address on these nodes and restart them first"
-                : "")
-        .build();
+    var reply =
+        CreateTokenReply.newBuilder().setToken(token.text()).setId(id).setExpiresMillis(expires);
+    if (addresses.stream().allMatch(HostPort::isLoopback)) {
+      reply.addDiagnostics(
+          FindingCode.SETTINGS.of(
+              "other machines cannot join with this token, because the primary nodes advertise the loopback address %s; set swarm.address on these nodes and restart them first"
+                  .formatted(addresses.getFirst().host())));
+    }
+    return reply.build();
   }
 
   private SettingsChange.Builder createChange(Settings now, Setting.Builder token) {

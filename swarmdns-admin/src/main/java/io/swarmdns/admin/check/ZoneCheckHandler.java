@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.swarmdns.admin.finding.FindingList;
 import io.swarmdns.admin.finding.OutsideHosts;
 import io.swarmdns.admin.finding.ZoneChecker;
+import io.swarmdns.admin.finding.change.ViewWarnings;
 import io.swarmdns.admin.lookup.ClusterView;
 import io.swarmdns.admin.lookup.StoredNames;
 import io.swarmdns.admin.rpc.Actor;
@@ -13,7 +14,6 @@ import io.swarmdns.admin.rpc.ZoneNotFound;
 import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.admin.stats.AnswerUsage;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
-import io.swarmdns.admin.zone.edit.ViewWarnings;
 import io.swarmdns.authority.guard.EffectText;
 import io.swarmdns.authority.state.PlannedZone;
 import io.swarmdns.authority.state.PlannedZones;
@@ -113,10 +113,9 @@ public record ZoneCheckHandler(AdminContext context, GroupHandlerRegistry groups
   private void checkSettings(ZoneId id, FindingList findings) {
     var visibility = ZoneVisibility.ofCaller(context);
     new ViewWarnings(context)
-        .about(id).stream()
-            .filter(warning -> !visibility.mentionsHiddenZone(warning.text()))
-            .forEach(warning ->
-                findings.about(warning.code(), id.origin(), 0).warning(warning.text(), ""));
+        .about(id)
+        .forEach(
+            warning -> findings.about(warning.code(), id.origin(), 0).warning(warning.text(), ""));
     context
         .parents()
         .missingDelegation(id)

@@ -167,6 +167,6 @@ final class AccessDeclarations {
         "new grant for %s: %s"
             .formatted(
                 grant.getZonesCount() == 0 ? "all zones" : grant.getZones(0), warning.getMessage());
-    draft.reply.addWarnings(text).addDiagnostics(warning.toBuilder().setMessage(text));
+    draft.reply.addDiagnostics(warning.toBuilder().setMessage(text));
   }
 }

@@ -1,6 +1,7 @@
 package io.swarmdns.admin.declare;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.settings.DefaultSigning;
 import io.swarmdns.authority.settings.SettingKind;
 import io.swarmdns.authority.settings.SettingKinds;
@@ -80,9 +81,10 @@ record ClusterExport(
       Objects.requireNonNull(zones.get(id))
           .getPtrWithheldList()
           .forEach(source ->
-              reply.addWarnings(
-                  "the ptr setting of %s omits %s, which has become private"
-                      .formatted(id, source)));
+              reply.addDiagnostics(
+                  FindingCode.SETTINGS.of(
+                      "the ptr setting of %s omits %s, which has become private"
+                          .formatted(id, source))));
       if (hasOwnRecords(id)) {
         reply.addPrimaryZones(id);
       }
@@ -91,9 +93,10 @@ record ClusterExport(
           .map(Setting::getSignedZone)
           .filter(ClusterExport::hasOwnParameters)
           .ifPresent(_ ->
-              reply.addWarnings(
-                  id
-                      + " has DNSSEC parameters or keys outside any policy; only a backup contains them"));
+              reply.addDiagnostics(
+                  FindingCode.SETTINGS.of(
+                      id
+                          + " has DNSSEC parameters or keys outside any policy; only a backup contains them")));
     }
     return reply;
   }

@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.grpc.BindableService;
 import io.grpc.Context;
 import io.grpc.Status;
+import io.swarmdns.admin.finding.change.ViewWarnings;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminChannel;
 import io.swarmdns.admin.rpc.AdminContext;
@@ -13,7 +14,6 @@ import io.swarmdns.admin.steer.SteeringUsesHandler;
 import io.swarmdns.admin.view.ViewHandler;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
 import io.swarmdns.admin.zone.ZoneListHandler;
-import io.swarmdns.admin.zone.edit.ViewWarnings;
 import io.swarmdns.authority.edit.ChangesetParser;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.peer.channel.GrpcError;
@@ -125,8 +125,8 @@ public record DeclarationHandler(
       new ViewHandler(context)
           .list()
           .getViewsList()
-          .forEach(view -> reply.addAllResultWarnings(view.getWarningsList()));
-      reply.addAllResultWarnings(new ViewWarnings(context).ofSettingsSince(List.of()));
+          .forEach(view -> draft.warnOfResult(view.getDiagnosticsList()));
+      draft.warnOfResult(new ViewWarnings(context).ofSettingsSince(List.of()));
     }
     return reply
         .setState(

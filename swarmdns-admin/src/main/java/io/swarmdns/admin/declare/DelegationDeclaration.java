@@ -64,7 +64,10 @@ record DelegationDeclaration(ZoneDeclarations all, ZoneId id, DeclaredZone wante
             id.toString(),
             admin -> {
               all.calls.whenPresent(admin, parent);
-              return all.calls.whenPresent(admin, id).changeDelegation(request).getWarningsList();
+              return all.calls
+                  .whenPresent(admin, id)
+                  .changeDelegation(request)
+                  .getDiagnosticsList();
             }));
     var zone = DeclaredZone.newBuilder().setName(id.toString());
     draft

@@ -6,6 +6,7 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.ApiKeys;
 import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.authority.finding.FindingMessages;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.settings.SettingsValidator;
 import io.swarmdns.authority.submit.ZoneLocator;
@@ -20,6 +21,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.proto.TextProblem;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -78,7 +80,7 @@ final class Draft {
   @FunctionalInterface
   interface Action {
     /// Makes the change, and returns warnings.
-    List<String> apply(AdminBlockingStub admin) throws InterruptedException;
+    List<TextProblem> apply(AdminBlockingStub admin) throws InterruptedException;
   }
 
   Draft(AdminContext context, Actor actor, ApplySettingsRequest request) {
@@ -246,5 +248,11 @@ final class Draft {
         .map(key -> SettingDifference.of(key, before, now))
         .filter(each -> !each.before().equals(each.after()))
         .toList();
+  }
+
+  /// Reports warnings about the state after the changes.
+  void warnOfResult(List<TextProblem> findings) {
+    findings.forEach(
+        each -> reply.addDiagnostics(each).addResultWarnings(FindingMessages.text(each)));
   }
 }

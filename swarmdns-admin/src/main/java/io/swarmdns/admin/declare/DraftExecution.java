@@ -4,6 +4,7 @@ import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.declare.Draft.Phase;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.settings.AccessRole;
 import io.swarmdns.authority.settings.GrantNumbers;
 import io.swarmdns.authority.settings.ZoneReservations;
@@ -78,7 +79,9 @@ final class DraftExecution {
     for (var reservation : draft.now().all(Kind.RESERVED_ZONE)) {
       var zone = reservation.getKey().getName();
       if (failed.contains(zone)) {
-        draft.reply.addResultWarnings(ZoneReservations.reason(ZoneId.parse(zone)));
+        var id = ZoneId.parse(zone);
+        draft.warnOfResult(
+            List.of(FindingCode.SETTINGS.about(id, ZoneReservations.reason(id)).build()));
       } else if (draft.declaresZone(zone)) {
         ended.add(
             new SettingDifference(reservation.getKey(), reservation, SettingDifference.ABSENT));
@@ -100,7 +103,7 @@ final class DraftExecution {
             .filter(call -> call.phase() == phase && !failed.contains(call.subject()));
     for (var call : (phase == Phase.PUBLISH ? calls.sorted(PUBLICATION_ORDER) : calls).toList()) {
       try {
-        draft.reply.addAllResultWarnings(call.action().apply(admin));
+        draft.warnOfResult(call.action().apply(admin));
       } catch (StatusRuntimeException e) {
         if (Context.current().isCancelled() || e.getStatus().getCode() == Status.Code.UNAVAILABLE) {
           throw e;

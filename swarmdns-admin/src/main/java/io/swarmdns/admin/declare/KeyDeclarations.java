@@ -6,6 +6,7 @@ import io.swarmdns.admin.access.TsigKeyProposal;
 import io.swarmdns.admin.rpc.ApiKeys;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.settings.SettingReferences;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.peer.channel.Caller;
@@ -169,7 +170,8 @@ record KeyDeclarations(Draft draft) {
       draft.requireClusterManager();
     }
     if (key.getExpiresMillis() != 0 && key.getExpiresMillis() <= draft.context.clock().millis()) {
-      draft.reply.addWarnings(SettingDifference.subject(id) + " has already expired");
+      draft.reply.addDiagnostics(
+          FindingCode.SETTINGS.of(SettingDifference.subject(id) + " has already expired"));
     }
     draft.set(Setting.newBuilder().setKey(id).setApiKey(key));
   }
@@ -183,10 +185,11 @@ record KeyDeclarations(Draft draft) {
           "the secret of an API key must be 'swk' followed by 28 random letters and digits, or a hash from an export");
     }
     if (secret.chars().distinct().count() < DISTINCT_CHARACTERS_MIN) {
-      draft.reply.addWarnings(
-          "the secret of "
-              + SettingDifference.subject(id)
-              + " is not random, so it can be guessed");
+      draft.reply.addDiagnostics(
+          FindingCode.SETTINGS.of(
+              "the secret of "
+                  + SettingDifference.subject(id)
+                  + " is not random, so it can be guessed"));
     }
     return ApiKeys.hash(secret);
   }

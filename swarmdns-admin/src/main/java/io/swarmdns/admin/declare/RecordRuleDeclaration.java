@@ -6,6 +6,7 @@ import io.swarmdns.admin.guard.ProtectionHandler;
 import io.swarmdns.admin.guard.ProtectionValidator;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.proto.DeclaredZone;
 import io.swarmdns.proto.IgnoredRecords;
 import io.swarmdns.proto.Setting;
@@ -60,17 +61,19 @@ final class RecordRuleDeclaration {
     // A zone keeps its locks when it becomes a secondary zone, so an export can have them.
     if (next.getLocksCount() > old.getLocksCount()
         && (wanted.hasPrimaries() || all.info(id).getPrimariesCount() > 0)) {
-      draft.reply.addWarnings(
-          "the locks of the secondary zone %s have no effect until the zone is released"
-              .formatted(id));
+      draft.reply.addDiagnostics(
+          FindingCode.SETTINGS.of(
+              "the locks of the secondary zone %s have no effect until the zone is released"
+                  .formatted(id)));
     }
     var setting = new ProtectionValidator(draft.now(), id).setting(next).build();
     var after = setting.getZoneProtection();
     Stream.concat(after.getExemptApiKeysList().stream(), after.getControllerApiKeysList().stream())
         .filter(name -> draft.now().get(Kind.API_KEY, name).isEmpty())
         .forEach(name ->
-            draft.reply.addWarnings(
-                "zone %s exempts the API key %s, which does not exist".formatted(id, name)));
+            draft.reply.addDiagnostics(
+                FindingCode.SETTINGS.of(
+                    "zone %s exempts the API key %s, which does not exist".formatted(id, name))));
     if (!exists) {
       storeAfterCreation(setting);
       return;

@@ -69,7 +69,7 @@ record SteeringDeclarations(Draft draft, SteeringUsesHandler uses) {
           () -> {
             var change = new SteeringChange(draft.actor, draft.now(), uses, all.build());
             change.change().ifPresent(draft::apply);
-            draft.reply.addAllWarnings(change.reply().getWarningsList());
+            draft.reply.addAllDiagnostics(change.reply().getDiagnosticsList());
           });
     }
     draft.pruning.select("policies", Kind.STEERING_POLICY).forEach(this::prune);

@@ -14,6 +14,7 @@ import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.FollowCatalogRequest;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PtrSources;
+import io.swarmdns.proto.TextProblem;
 import io.swarmdns.zone.name.ZoneId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -122,7 +123,7 @@ final class ZoneCalls {
 
   /// Repeats a publication that is refused, because a job removes the private names of a reverse
   /// zone only shortly after its sources have changed.
-  List<String> whenPtrRecordsArePublic(Supplier<List<String>> publish) {
+  List<TextProblem> whenPtrRecordsArePublic(Supplier<List<TextProblem>> publish) {
     while (true) {
       try {
         return publish.get();
@@ -137,7 +138,7 @@ final class ZoneCalls {
     }
   }
 
-  List<String> setPtr(AdminBlockingStub admin, ZoneId id, PtrSources sources) {
+  List<TextProblem> setPtr(AdminBlockingStub admin, ZoneId id, PtrSources sources) {
     var request = EditRequest.newBuilder();
     request
         .getChangesetBuilder()

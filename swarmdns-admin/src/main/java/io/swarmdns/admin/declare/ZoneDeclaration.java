@@ -10,6 +10,7 @@ import io.swarmdns.admin.xfr.PrimaryServerHandler;
 import io.swarmdns.admin.zone.MetadataHandler;
 import io.swarmdns.authority.dnssec.CdsMetadata;
 import io.swarmdns.authority.dnssec.operator.SigningPolicyCheck;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.settings.MetadataEntries;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.settings.ZoneReservations;
@@ -26,6 +27,7 @@ import io.swarmdns.proto.ReservedZone;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignZoneRequest;
+import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZoneMetadata;
 import io.swarmdns.proto.ZonePrivacyRequest;
@@ -91,7 +93,7 @@ final class ZoneDeclaration {
           admin ->
               admin
                   .endSigning(EndSigningRequest.newBuilder().setOrigin(id.toString()).build())
-                  .getWarningsList());
+                  .getDiagnosticsList());
       preview(zone().setSigned(true), zone().setSigned(false))
           .setNote("signing continues until the parent zone has no DS record");
     }
@@ -136,9 +138,10 @@ final class ZoneDeclaration {
           .setWidensAccess(true);
     }
     if (privateParent.isPresent() && !wanted.hasPrivate()) {
-      draft.reply.addWarnings(
-          "the new zone %s is public, although %s is private; declare private: true or false"
-              .formatted(id, privateParent.get()));
+      draft.reply.addDiagnostics(
+          FindingCode.SETTINGS.of(
+              "the new zone %s is public, although %s is private; declare private: true or false"
+                  .formatted(id, privateParent.get())));
     }
   }
 
@@ -209,7 +212,7 @@ final class ZoneDeclaration {
     }
   }
 
-  private List<String> setPrivacy(AdminBlockingStub admin) {
+  private List<TextProblem> setPrivacy(AdminBlockingStub admin) {
     var reply =
         admin.setZonePrivacy(
             ZonePrivacyRequest.newBuilder()
@@ -217,11 +220,12 @@ final class ZoneDeclaration {
                 .setPrivate(wanted.getPrivate())
                 .build());
     return Stream.concat(
-            reply.getWarningsList().stream(),
+            reply.getDiagnosticsList().stream(),
             reply.getSecondariesList().stream()
                 .map(server ->
                     "secondary server %s may still serve a copy of %s; delete or restrict the zone there"
-                        .formatted(server, id)))
+                        .formatted(server, id))
+                .map(FindingCode.ACCESS::of))
         .toList();
   }
 
@@ -315,7 +319,7 @@ final class ZoneDeclaration {
                 .whenPresent(admin, id)
                 .signZone(
                     SignZoneRequest.newBuilder().setOrigin(id.toString()).setPolicy(policy).build())
-                .getWarningsList());
+                .getDiagnosticsList());
     preview(
             present.getSigned()
                 ? zone().setSigned(true).setSigningPolicy(present.getSigningPolicy())
@@ -350,9 +354,10 @@ final class ZoneDeclaration {
         .map(ZoneMetadata.Entry::getKind)
         .filter(MetadataRoutes::isIneffective)
         .forEach(kind ->
-            draft.reply.addWarnings(
-                "zone %s: the metadata kind %s has no effect; check its spelling, or start it with X-"
-                    .formatted(id, kind)));
+            draft.reply.addDiagnostics(
+                FindingCode.SETTINGS.of(
+                    "zone %s: the metadata kind %s has no effect; check its spelling, or start it with X-"
+                        .formatted(id, kind))));
     var cds = CdsMetadata.of(new MetadataEntries(after).all());
     if (!cds.equals(CdsMetadata.of(new MetadataEntries(before).all()))) {
       cds.requireValid(draft.now(), id);

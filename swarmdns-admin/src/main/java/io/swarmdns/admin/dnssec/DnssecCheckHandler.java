@@ -1,10 +1,11 @@
 package io.swarmdns.admin.dnssec;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.admin.finding.change.ViewWarnings;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.admin.zone.edit.ViewWarnings;
 import io.swarmdns.authority.client.RRsetClient;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.proto.CheckSigningRequest;
 import io.swarmdns.proto.SignedZone;
@@ -43,7 +44,7 @@ public record DnssecCheckHandler(AdminContext context, DnssecHandler signing) {
             .setRrsets(result.rrsets())
             .setVerifiedRrsets(result.verified());
       } else {
-        reply.addWarnings("the zone is not signed");
+        reply.addDiagnostics(FindingCode.DNSSEC.of("the zone is not signed"));
       }
     }
     var sets = dsRRsets(id, request, reply);
@@ -60,7 +61,8 @@ public record DnssecCheckHandler(AdminContext context, DnssecHandler signing) {
           "the parent zone's DS records match no key that validly signs the DNSKEY RRset");
     }
     if (sets.stream().map(DnssecCheckHandler::contents).distinct().count() > 1) {
-      reply.addWarnings("the parent zone's name servers return different DS records");
+      reply.addDiagnostics(
+          FindingCode.DNSSEC.of("the parent zone's name servers return different DS records"));
     }
     context.parents().missingDelegation(id).map(Problem::text).ifPresent(reply::addProblems);
     context
@@ -68,8 +70,8 @@ public record DnssecCheckHandler(AdminContext context, DnssecHandler signing) {
         .missingDelegations(id)
         .filter(each -> !reply.getProblemsList().contains(each))
         .limit(DnssecHandler.WARNINGS_MAX)
-        .forEach(reply::addWarnings);
-    return reply.addAllWarnings(new ViewWarnings(context).ofUnsignedTwins(id)).build();
+        .forEach(warning -> reply.addDiagnostics(FindingCode.DNSSEC.of(warning)));
+    return reply.addAllDiagnostics(new ViewWarnings(context).ofUnsignedTwins(id)).build();
   }
 
   /// Returns the DS RRset from the request, or else from each source that has answered.
@@ -83,11 +85,12 @@ public record DnssecCheckHandler(AdminContext context, DnssecHandler signing) {
     var policy =
         cluster.signingPolicy(cluster.signedZone(zone).orElse(SignedZone.getDefaultInstance()));
     var lookup = context.parents().publishedDs(zone, policy.getParentsList());
-    reply.addAllWarnings(lookup.warnings());
+    reply.addAllDiagnostics(FindingCode.DNSSEC.ofEach(lookup.warnings()));
     if (lookup.answers().isEmpty()) {
-      reply.addWarnings(
-          "the DS records were not checked; pass the output of dig +short DS %s with --ds, or name the parent's servers with swarmctl dnssec policy --parent"
-              .formatted(ShellCommand.word(zone.origin())));
+      reply.addDiagnostics(
+          FindingCode.DNSSEC.of(
+              "the DS records were not checked; pass the output of dig +short DS %s with --ds, or name the parent's servers with swarmctl dnssec policy --parent"
+                  .formatted(ShellCommand.word(zone.origin()))));
     }
     return lookup.answers().stream().map(RRsetClient.Result::records).toList();
   }

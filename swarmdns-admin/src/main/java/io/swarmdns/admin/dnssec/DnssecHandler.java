@@ -1,13 +1,12 @@
 package io.swarmdns.admin.dnssec;
 
 import io.grpc.StatusRuntimeException;
+import io.swarmdns.admin.finding.change.ViewWarnings;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.admin.rpc.Diagnostics;
 import io.swarmdns.admin.rpc.ZoneNotFound;
 import io.swarmdns.admin.rpc.ZoneVisibility;
-import io.swarmdns.admin.zone.edit.ViewWarnings;
 import io.swarmdns.authority.dnssec.DnskeyCheck;
 import io.swarmdns.authority.dnssec.DnssecOperations;
 import io.swarmdns.authority.dnssec.DnssecOperations.KeyRole;
@@ -15,6 +14,7 @@ import io.swarmdns.authority.dnssec.KnownDs;
 import io.swarmdns.authority.dnssec.hsm.HsmException;
 import io.swarmdns.authority.dnssec.operator.SigningPolicyCheck;
 import io.swarmdns.authority.dnssec.operator.SigningPolicyLimits;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.settings.SettingReferences;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.GroupContext;
@@ -102,10 +102,10 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
     try {
       var signing =
           showIfSigned(id, zones.roll(actor.author(), id, which, request.getAtOnce())).toBuilder();
-      before
-          .flatMap(zone -> rolloverWarning(id, zone, which))
-          .ifPresent(warning -> signing.addWarnings(warning.getMessage()).addDiagnostics(warning));
-      return request.getAtOnce() ? signing.addWarnings(EMERGENCY_WARNING).build() : signing.build();
+      before.flatMap(zone -> rolloverWarning(id, zone, which)).ifPresent(signing::addDiagnostics);
+      return request.getAtOnce()
+          ? signing.addDiagnostics(FindingCode.DNSSEC.of(EMERGENCY_WARNING)).build()
+          : signing.build();
     } catch (HsmException e) {
       throw hsmFailure(e);
     }
@@ -125,8 +125,7 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
 
     if (!hasNewKey) {
       return Optional.of(
-          Diagnostics.of(
-              "rollover-not-started",
+          FindingCode.ROLLOVER_NOT_STARTED.of(
               before.getEnding()
                   ? "no rollover was started, because the zone is being unsigned"
                   : "no rollover was started, because a new key is still being introduced; see swarmctl dnssec keys "
@@ -135,8 +134,7 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
     return which == KeyRole.ALL || cluster.signingPolicy(before).getTwoKeys()
         ? Optional.empty()
         : Optional.of(
-            Diagnostics.of(
-                "combined-key",
+            FindingCode.COMBINED_KEY.of(
                 "the zone has one combined key (CSK), so that key is replaced and the parent zone will need a new DS record"));
   }
 
@@ -161,7 +159,7 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
     }
     var warnings = requireConfirmable(zone);
     return showIfSigned(zone, zones.confirmDs(actor.author(), zone)).toBuilder()
-        .addAllWarnings(warnings)
+        .addAllDiagnostics(FindingCode.DNSSEC.ofEach(warnings))
         .build();
   }
 
@@ -224,8 +222,10 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
               .map(hsm::withHsmStatus)
               .orElseThrow(() -> notSignedFailure(id))
               .toBuilder()
-              .addAllWarnings(context.parents().missingDelegations(id).limit(WARNINGS_MAX).toList())
-              .addAllWarnings(new ViewWarnings(context).ofUnsignedTwins(id))
+              .addAllDiagnostics(
+                  FindingCode.DNSSEC.ofEach(
+                      context.parents().missingDelegations(id).limit(WARNINGS_MAX).toList()))
+              .addAllDiagnostics(new ViewWarnings(context).ofUnsignedTwins(id))
               .build();
     }
   }

@@ -4,6 +4,7 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.authority.dnssec.operator.ExternalKeyOperations;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.proto.ForeignKeysChange;
 import io.swarmdns.proto.SignatureRequest;
 import io.swarmdns.proto.SignatureText;
@@ -73,7 +74,8 @@ public record ExternalKeyHandler(AdminContext context, DnssecHandler signing) {
     try {
       boolean isSigned = zones().changeForeignKeys(actor.author(), zone, change);
       return signing.showIfSigned(zone, isSigned).toBuilder()
-          .addAllWarnings(zones().skippedKeys(zone, change.getAddList()))
+          .addAllDiagnostics(
+              FindingCode.DNSSEC.ofEach(zones().skippedKeys(zone, change.getAddList())))
           .build();
     } catch (IllegalArgumentException e) {
       throw Arguments.failedPrecondition(String.valueOf(e.getMessage()));

@@ -6,6 +6,7 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.authority.dnssec.ImportedKeys;
 import io.swarmdns.authority.dnssec.operator.SigningPolicyCheck;
 import io.swarmdns.authority.dnssec.operator.ZoneKeyExport;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningPolicy;
@@ -47,7 +48,9 @@ public record KeyFilesHandler(AdminContext context, DnssecHandler signing) {
     } catch (IllegalArgumentException e) {
       throw Arguments.invalid(String.valueOf(e.getMessage()));
     }
-    return signing.show(zone).toBuilder().addAllWarnings(warnings).build();
+    return signing.show(zone).toBuilder()
+        .addAllDiagnostics(FindingCode.DNSSEC.ofEach(warnings))
+        .build();
   }
 
   /// Matches the keys in the request to the zone's DNSKEY records.
@@ -103,10 +106,11 @@ public record KeyFilesHandler(AdminContext context, DnssecHandler signing) {
             status.getKeysList().stream().filter(ZoneKeyInfo::getOffline),
             status.getForeignKeysList().stream())
         .forEach(key ->
-            reply.addWarnings(
-                ("key %d was not exported, because the cluster does not have its private key; the new"
-                        + " server must also publish DNSKEY %s")
-                    .formatted(key.getTag(), key.getDnskey())));
+            reply.addDiagnostics(
+                FindingCode.DNSSEC.of(
+                    ("key %d was not exported, because the cluster does not have its private key; the new"
+                            + " server must also publish DNSKEY %s")
+                        .formatted(key.getTag(), key.getDnskey()))));
     return reply.build();
   }
 }

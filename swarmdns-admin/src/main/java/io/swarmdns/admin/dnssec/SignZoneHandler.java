@@ -9,6 +9,7 @@ import io.swarmdns.authority.dnssec.ClusterSigner;
 import io.swarmdns.authority.dnssec.KnownDs;
 import io.swarmdns.authority.dnssec.hsm.HsmException;
 import io.swarmdns.authority.dnssec.operator.ManualKeyChange;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.proto.KeyChange;
 import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.proto.SignedZone;
@@ -58,13 +59,15 @@ public record SignZoneHandler(AdminContext context, DnssecHandler signing) {
       var before = context.state().deletedZoneKeys(zone);
       var nsec3 = Optional.of(request.getNsec3()).filter(_ -> request.hasNsec3());
       signing.zones().sign(actor.author(), zone, request.getPolicy(), nsec3, Optional.empty());
-      var status = signing.show(zone).toBuilder().addAllWarnings(warnings);
+      var status =
+          signing.show(zone).toBuilder().addAllDiagnostics(FindingCode.DNSSEC.ofEach(warnings));
       if (before.retained().isPresent() && !before.areAssigned()) {
-        status.addWarnings(
-            "a deleted zone named "
-                + zone
-                + " was signed with other keys; if the parent zone still has their DS records, validating"
-                + " resolvers reject the zone until you remove or replace those records");
+        status.addDiagnostics(
+            FindingCode.DNSSEC.of(
+                "a deleted zone named "
+                    + zone
+                    + " was signed with other keys; if the parent zone still has their DS records, validating"
+                    + " resolvers reject the zone until you remove or replace those records"));
       }
       return status.build();
     } catch (HsmException e) {
@@ -152,7 +155,9 @@ public record SignZoneHandler(AdminContext context, DnssecHandler signing) {
     }
     var warnings = checkParentDs(id, request, retained.getSignedZone());
     signing.zones().reuseKeys(actor.author(), id, request.getPolicy());
-    return signing.show(id).toBuilder().addAllWarnings(warnings).build();
+    return signing.show(id).toBuilder()
+        .addAllDiagnostics(FindingCode.DNSSEC.ofEach(warnings))
+        .build();
   }
 
   /// Refuses to sign a zone with keys that match none of the DS records that its parent has.

@@ -2,6 +2,7 @@ package io.swarmdns.admin.finding;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.admin.lookup.ClusterView;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.guard.RecordTarget;
 import io.swarmdns.proto.NameLookupReply.Kind;
 import io.swarmdns.zone.name.DomainName;
@@ -52,7 +53,7 @@ record AddressHints(ClusterView view, FindingList findings) {
           hints.isEmpty() ? Optional.<Set<ByteString>>empty() : addresses(target, family);
       if (addresses.isPresent() && !addresses.get().equals(hints)) {
         findings
-            .about("address-hint", owner, type)
+            .about(FindingCode.ADDRESS_HINT, owner, type)
             .ofRecord(RdataText.of(type, rdata))
             .warning(
                 "the %s differs from the %s records of the target %s"

@@ -2,6 +2,7 @@ package io.swarmdns.admin.finding;
 
 import io.swarmdns.admin.lookup.ClusterView;
 import io.swarmdns.admin.lookup.NameLookups;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.guard.RecordTarget;
 import io.swarmdns.proto.NameLookupReply.Kind;
 import io.swarmdns.proto.ZoneFinding.Severity;
@@ -128,7 +129,7 @@ final class DanglingTargets {
     var record = chain.record();
     if (record.needsHostName() && chain.end().equals(record.target())) {
       findings
-          .about("record", record.owner(), record.type())
+          .about(FindingCode.RECORD, record.owner(), record.type())
           .ofRecord(record.dataText())
           .warning(
               "the target " + record.target() + " is a CNAME",

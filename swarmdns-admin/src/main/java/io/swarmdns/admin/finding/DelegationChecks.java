@@ -1,6 +1,7 @@
 package io.swarmdns.admin.finding;
 
 import io.swarmdns.admin.lookup.ClusterView;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.guard.RecordTarget;
 import io.swarmdns.authority.state.ZoneTargetLookup;
 import io.swarmdns.proto.NameLookupReply.Kind;
@@ -62,7 +63,7 @@ final class DelegationChecks {
           "the name server %s has no glue record, so resolvers cannot reach the delegated zone"
               .formatted(server.target());
       findings
-          .about("missing-glue", owner, RrType.NS)
+          .about(FindingCode.MISSING_GLUE, owner, RrType.NS)
           .ofRecord(server.dataText())
           .ofZoneFile(text)
           .error(text, "add an A or AAAA record for the name server to this zone");
@@ -87,7 +88,7 @@ final class DelegationChecks {
       }
     }
     findings
-        .about("ds-mismatch", owner, RrType.DS)
+        .about(FindingCode.DS_MISMATCH, owner, RrType.DS)
         .add(
             isDelegatedElsewhere(owner) ? Severity.WARNING : Severity.ERROR,
             "no DS record matches a key of the zone %s, so validating resolvers reject that zone"

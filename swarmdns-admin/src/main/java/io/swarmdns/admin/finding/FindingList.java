@@ -1,5 +1,6 @@
 package io.swarmdns.admin.finding;
 
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.proto.ZoneFinding;
 import io.swarmdns.proto.ZoneFinding.Severity;
 import io.swarmdns.proto.ZoneFindings;
@@ -15,9 +16,9 @@ import java.util.Set;
 
 /// Collects the findings about one zone, up to a limit for each severity. Thread-safe.
 public final class FindingList {
-  public static final String DANGLING = "dangling-target";
+  public static final String DANGLING = FindingCode.DANGLING_TARGET.toString();
   public static final String LAME = "lame-delegation";
-  public static final String MAIL_POLICY = "mail-policy";
+  public static final String MAIL_POLICY = FindingCode.MAIL_POLICY.toString();
 
   private final ZoneId zone;
   private final int eachMax;
@@ -79,6 +80,11 @@ public final class FindingList {
 
   ZoneId zone() {
     return zone;
+  }
+
+  /// Starts a finding that a change can also report as a warning.
+  Subject about(FindingCode code, DomainName owner, int type) {
+    return about(code.toString(), owner, type);
   }
 
   /// @param type 0 for the whole name

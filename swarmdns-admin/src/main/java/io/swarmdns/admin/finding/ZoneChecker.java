@@ -2,7 +2,6 @@ package io.swarmdns.admin.finding;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.admin.lookup.ClusterView;
-import io.swarmdns.admin.rpc.Diagnostics;
 import io.swarmdns.authority.guard.RecordTarget;
 import io.swarmdns.proto.NameReference;
 import io.swarmdns.proto.ZoneFinding.Severity;
@@ -160,8 +159,7 @@ public final class ZoneChecker {
   }
 
   private void add(String code, Finding finding) {
-    var subject =
-        findings.about(code, finding.owner(), finding.type()).ofRecord(Diagnostics.data(finding));
+    var subject = findings.about(code, finding.owner(), finding.type()).ofRecord(finding.rdata());
     if (ofZoneFile.contains(finding)) {
       subject.ofZoneFile(finding.message());
     }

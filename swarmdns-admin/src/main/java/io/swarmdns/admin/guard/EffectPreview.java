@@ -6,12 +6,12 @@ import io.swarmdns.admin.lookup.StoredNames;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.admin.rpc.Diagnostics;
 import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.admin.stats.AnswerUsage;
 import io.swarmdns.authority.edit.ChangesetRefused;
 import io.swarmdns.authority.edit.GuardedAuthors;
 import io.swarmdns.authority.edit.GuardedZones;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.guard.ChangeImpact;
 import io.swarmdns.authority.guard.EffectText;
 import io.swarmdns.authority.guard.GuardCheck;
@@ -129,8 +129,7 @@ public final class EffectPreview {
       summary.setEffects(effects);
       if (!warning.isEmpty()) {
         // The author cannot close a gap in the statistics, so it must not stop a strict command.
-        summary.addWarnings(
-            Diagnostics.ofGuard(summary.getOrigin(), warning).toBuilder().setInformational(true));
+        summary.addWarnings(FindingCode.GUARD.remark(warning));
       }
     }
   }
@@ -172,13 +171,7 @@ public final class EffectPreview {
     }
     var verdict = inParent(guards, parent, zone);
     var effects = ChangeEffects.newBuilder();
-    for (var refusal : verdict.effects().getRefusalsList()) {
-      effects
-          .addRefusalsBuilder()
-          .setGuard(refusal.getGuard())
-          .setReason(GuardedZones.HIDDEN_REFUSAL)
-          .setRemedy("ask an owner to create the zone");
-    }
+    verdict.effects().getRefusalsList().forEach(it -> effects.addRefusals(GuardedZones.hidden(it)));
     return new Verdict(
         effects.build(), verdict.warning().isEmpty() ? "" : GuardedZones.HIDDEN_WARNING);
   }

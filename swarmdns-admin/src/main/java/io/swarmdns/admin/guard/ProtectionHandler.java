@@ -5,6 +5,7 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.admin.stats.AnswerUsage;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.settings.Guard;
 import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.authority.settings.Settings;
@@ -73,7 +74,7 @@ public record ProtectionHandler(AdminContext context) {
     var after = Protection.of(context.clusterSettings(), zone);
     return after
         .status(context.clock().millis())
-        .addAllWarnings(warnings(actor, request, after))
+        .addAllDiagnostics(FindingCode.GUARD.ofEach(warnings(actor, request, after)))
         .build();
   }
 

@@ -1,10 +1,11 @@
 package io.swarmdns.admin.http;
 
 import io.grpc.Status;
-import io.swarmdns.admin.rpc.Diagnostics;
+import io.swarmdns.authority.finding.FindingMessages;
 import io.swarmdns.proto.ApiError;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.TextProblem;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
@@ -27,7 +28,7 @@ public final class ApiException extends RuntimeException {
         ApiError.newBuilder()
             .setError(reason)
             .setCode(code)
-            .addProblems(Diagnostics.of(code, reason))
+            .addProblems(TextProblem.newBuilder().setCode(code).setMessage(reason))
             .build());
   }
 
@@ -109,9 +110,9 @@ public final class ApiException extends RuntimeException {
         status,
         ApiError.newBuilder()
             .setError(text)
-            .setCode(Diagnostics.code(refused.getKind()))
+            .setCode(FindingMessages.code(refused.getKind()))
             .setZone(refused.getOrigin())
-            .addAllProblems(Diagnostics.completed(refused).getProblemsList())
+            .addAllProblems(FindingMessages.completed(refused).getProblemsList())
             .build());
   }
 
@@ -121,6 +122,10 @@ public final class ApiException extends RuntimeException {
         + (problem.getAdvice().isEmpty() ? "" : "; " + problem.getAdvice());
   }
 
+  public List<TextProblem> problems() {
+    return error.getProblemsList();
+  }
+
   public int status() {
     return status;
   }
@@ -128,11 +133,8 @@ public final class ApiException extends RuntimeException {
   /// @param zone the zone in the request's path, or an empty string
   ApiError toMessage(String zone) {
     var message = ApiError.newBuilder().setZone(zone).mergeFrom(error).clearProblems();
-    error
-        .getProblemsList()
-        .forEach(problem ->
-            message.addProblems(
-                Diagnostics.completed(problem, error.getCode(), message.getZone())));
-    return message.build();
+    return message
+        .addAllProblems(FindingMessages.inZone(message.getZone(), error.getProblemsList()))
+        .build();
   }
 }

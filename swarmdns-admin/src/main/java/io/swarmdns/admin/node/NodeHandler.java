@@ -7,6 +7,7 @@ import io.swarmdns.admin.rpc.NodeRoleInterceptor;
 import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
 import io.swarmdns.admin.zone.GroupHandlers;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.EnrolledNode;
@@ -59,7 +60,9 @@ public record NodeHandler(
     var done = Done.newBuilder().setNeeded("");
     removalCheck
         .drainBlocker(name, settings)
-        .ifPresent(reason -> done.setNeeded(reason).setAdvice(drainRemedy(name, settings)));
+        .ifPresent(reason ->
+            done.setNeeded(reason)
+                .addDiagnostics(FindingCode.SETTINGS.of(drainRemedy(name, settings))));
     return done.build();
   }
 
@@ -108,7 +111,11 @@ public record NodeHandler(
     if (node != null && node.getRole() == Role.PRIMARY) {
       advice.add(primaryRemovalAdvice(request.getNode(), signs));
     }
-    return Done.newBuilder().setAdvice(String.join(". ", advice)).build();
+    return advice.isEmpty()
+        ? Done.getDefaultInstance()
+        : Done.newBuilder()
+            .addDiagnostics(FindingCode.SETTINGS.of(String.join(". ", advice)))
+            .build();
   }
 
   private List<String> quorumAdvice(String name, Settings now) {

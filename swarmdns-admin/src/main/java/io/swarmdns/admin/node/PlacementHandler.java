@@ -4,6 +4,7 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.placement.GroupPlacement;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.GroupRoster;
@@ -44,7 +45,7 @@ public record PlacementHandler(AdminContext context) {
                             .setBalanced(true)));
     var settings = context.clusterSettings();
     boolean hasGroups = groups > 0 || !settings.groups().isEmpty();
-    return done.toBuilder().setAdvice(hasGroups ? layoutWarning(settings).orElse("") : "").build();
+    return withWarning(done, hasGroups ? layoutWarning(settings) : Optional.empty());
   }
 
   /// Warns if the groups will depend on a single node once all moves have finished.
@@ -80,8 +81,12 @@ public record PlacementHandler(AdminContext context) {
         context.changeIfNeeded(
             actor, now -> SettingsChanges.policy(now, policy -> policy.setWantedVoters(voters)));
     var small = GroupRoster.tooSmallFor(context.clusterSettings(), voters);
+    return withWarning(done, VoterWarnings.ofSmallGroups(small, voters).map(Problem::text));
+  }
+
+  private static Done withWarning(Done done, Optional<String> warning) {
     return done.toBuilder()
-        .setAdvice(VoterWarnings.ofSmallGroups(small, voters).map(Problem::text).orElse(""))
+        .addAllDiagnostics(warning.map(FindingCode.SETTINGS::of).stream().toList())
         .build();
   }
 

@@ -2,9 +2,9 @@ package io.swarmdns.admin.node;
 
 import io.swarmdns.admin.acme.CertificateSetting;
 import io.swarmdns.admin.dnssec.HsmReport;
+import io.swarmdns.admin.finding.change.ViewWarnings;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.steer.SteeringWarnings;
-import io.swarmdns.admin.zone.edit.ViewWarnings;
 import io.swarmdns.authority.catalog.CatalogWarnings;
 import io.swarmdns.authority.delegation.DelegationRules;
 import io.swarmdns.authority.dnssec.operator.SigningReport;

@@ -7,6 +7,7 @@ import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.ChangeMark;
 import io.swarmdns.proto.CheckSpec;
 import io.swarmdns.proto.ClusterProblem;
+import io.swarmdns.proto.DiffEntry;
 import io.swarmdns.proto.FieldAnnotations;
 import io.swarmdns.proto.HistoryEntry;
 import io.swarmdns.proto.NodeTrouble;
@@ -120,8 +121,10 @@ record HiddenZoneFilter(ZoneVisibility visibility) {
           Optional.empty();
       case NodeTrouble own when visibility.mentionsHiddenZone(own.getText()) -> Optional.empty();
       case TextProblem warning
-          when field.getName().equals(DiagnosticsInterceptor.FIELD)
-              && visibility.mentionsHiddenZone(warning.getMessage()) ->
+          when field.getName().equals(FindingTexts.FIELD) && !visibility.shows(warning) ->
+          Optional.empty();
+      case DiffEntry entry
+          when visibility.mentionsHiddenZone(entry.getOwner() + " " + entry.getData()) ->
           Optional.empty();
       case Message part -> redact(part);
       case String text when field.isRepeated() ->

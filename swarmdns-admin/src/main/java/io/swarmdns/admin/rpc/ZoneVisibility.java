@@ -2,8 +2,10 @@ package io.swarmdns.admin.rpc;
 
 import io.swarmdns.authority.acl.ZoneSelection;
 import io.swarmdns.authority.edit.ZoneScope;
+import io.swarmdns.authority.finding.FindingMessages;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.ZoneLocator;
+import io.swarmdns.proto.TextProblem;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -55,6 +57,13 @@ public record ZoneVisibility(
   /// A catalog that lists private zones counts as private, because its records are their names.
   public static boolean isPrivate(Settings settings, ZoneId zone) {
     return settings.isPrivate(zone) || ZoneSelection.listsPrivateZones(settings, zone);
+  }
+
+  /// Returns whether the caller may see a finding. Its texts decide only if it lists no zones.
+  public boolean shows(TextProblem finding) {
+    return finding.getZonesCount() == 0
+        ? !mentionsHiddenZone(FindingMessages.text(finding))
+        : finding.getZonesList().stream().map(ZoneId::parse).allMatch(this);
   }
 
   /// Returns whether a message for humans names a hidden zone, or a name in a hidden private zone.

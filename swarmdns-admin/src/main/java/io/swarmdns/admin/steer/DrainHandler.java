@@ -4,6 +4,7 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.problem.ProblemMessages;
@@ -83,7 +84,9 @@ public record DrainHandler(AdminContext context) {
                 + DrainSettings.undrainCommand(old));
       }
       if (!old.getReason().equals(next.get().getReason())) {
-        reply.addWarnings("this drain replaces an earlier one: " + DrainSettings.describe(old));
+        reply.addDiagnostics(
+            FindingCode.STEERING.of(
+                "this drain replaces an earlier one: " + DrainSettings.describe(old)));
       }
     }
     return next.isPresent();
@@ -147,10 +150,11 @@ public record DrainHandler(AdminContext context) {
                 + text
                 + "; see swarmctl pool list, and add --zone ZONE for a zone's own pool. The targets of LUA records are drained by address");
       }
-      reply.addWarnings(
-          "this node knows no pool or LUA record with the target "
-              + target.host()
-              + "; plain A and AAAA records are never drained");
+      reply.addDiagnostics(
+          FindingCode.STEERING.of(
+              "this node knows no pool or LUA record with the target "
+                  + target.host()
+                  + "; plain A and AAAA records are never drained"));
     }
     return drain.build();
   }
@@ -193,7 +197,7 @@ public record DrainHandler(AdminContext context) {
         .map(Problem::text)
         .distinct()
         .limit(WARNINGS_MAX)
-        .forEach(reply::addWarnings);
+        .forEach(warning -> reply.addDiagnostics(FindingCode.STEERING.of(warning)));
   }
 
   static boolean isVisible(Actor actor, TargetDrain drain) {
@@ -238,7 +242,9 @@ public record DrainHandler(AdminContext context) {
                       .findFirst()
                       .ifPresentOrElse(
                           reply::addDrains,
-                          () -> reply.addWarnings(notDrained(actor, text, zone))));
+                          () ->
+                              reply.addDiagnostics(
+                                  FindingCode.STEERING.of(notDrained(actor, text, zone)))));
           return Stream.concat(
                   before.stream().filter(drain -> !reply.getDrainsList().contains(drain)),
                   reply.getDrainsList().stream()
@@ -251,14 +257,15 @@ public record DrainHandler(AdminContext context) {
         .flatMap(text -> related(actor, text))
         .filter(drain -> !reply.getDrainsList().contains(drain))
         .distinct()
-        .forEach(drain -> reply.addWarnings(stillDrained(drain)));
+        .forEach(drain -> reply.addDiagnostics(FindingCode.STEERING.of(stillDrained(drain))));
     context.clusterSettings().nodes().keySet().stream()
         .filter(this::hasOwnDrains)
         .forEach(node ->
-            reply.addWarnings(
-                "node "
-                    + node
-                    + " has local drains; to end them, use --this-node on that node; see swarmctl status"));
+            reply.addDiagnostics(
+                FindingCode.STEERING.of(
+                    "node "
+                        + node
+                        + " has local drains; to end them, use --this-node on that node; see swarmctl status")));
     return finish(request, reply);
   }
 

@@ -4,6 +4,7 @@ import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.ZoneVisibility;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.health.Verdict;
 import io.swarmdns.authority.settings.DrainSettings;
 import io.swarmdns.authority.settings.SourcePlans;
@@ -54,11 +55,13 @@ public record ExplainHandler(AdminContext context) {
             .setView(query.view())
             .setZone(zone.toString())
             .addAllSkipped(query.skipped())
-            .addAllWarnings(caveats(request));
+            .addAllDiagnostics(FindingCode.STEERING.ofEach(caveats(request)));
     try (var version = context.served().lease(zone).orElse(null)) {
       if (version == null) {
         return reply
-            .addWarnings("steering is not explained, because no reachable node holds the zone")
+            .addDiagnostics(
+                FindingCode.STEERING.of(
+                    "steering is not explained, because no reachable node holds the zone"))
             .build();
       }
       SteeringExplainer.explain(
@@ -76,8 +79,9 @@ public record ExplainHandler(AdminContext context) {
         addAlias(reply, version.get(), lookup, alias.get());
       }
       if (Placeholders.isSuspended(version.get())) {
-        reply.addWarnings(
-            "the zone refuses all queries, because its SOA record is disabled or has not been transferred");
+        reply.addDiagnostics(
+            FindingCode.STEERING.of(
+                "the zone refuses all queries, because its SOA record is disabled or has not been transferred"));
       }
     }
     return reply.build();
@@ -123,8 +127,9 @@ public record ExplainHandler(AdminContext context) {
                           .setError(failure.getReason())
                           .setErrorSinceMillis(failure.getSinceMillis())),
           () ->
-              reply.addWarnings(
-                  "the result of the last ALIAS lookup is unknown, because the zone's leader did not report it"));
+              reply.addDiagnostics(
+                  FindingCode.STEERING.of(
+                      "the result of the last ALIAS lookup is unknown, because the zone's leader did not report it")));
     }
   }
 
@@ -162,7 +167,9 @@ public record ExplainHandler(AdminContext context) {
         .setScope(result.scopePrefixLength());
     SourceRecord.at(zone, result.owner()).ifPresent(source -> addSource(reply, zone, source));
     result.pools().forEach(pool -> addPool(reply, zone, pool));
-    new SteeringWarnings(context).ofRules(result.plan().rules()).forEach(reply::addWarnings);
+    new SteeringWarnings(context)
+        .ofRules(result.plan().rules())
+        .forEach(warning -> reply.addDiagnostics(FindingCode.STEERING.of(warning)));
   }
 
   private String location(InetAddress client) {
@@ -186,7 +193,8 @@ public record ExplainHandler(AdminContext context) {
     try {
       var _ = new SourcePlans(context.clusterSettings(), zone).of(source);
     } catch (IllegalArgumentException e) {
-      reply.addWarnings(e.getMessage() + ". The name keeps its last targets");
+      reply.addDiagnostics(
+          FindingCode.STEERING.of(e.getMessage() + ". The name keeps its last targets"));
     }
   }
 

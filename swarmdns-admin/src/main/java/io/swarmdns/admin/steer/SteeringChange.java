@@ -3,6 +3,7 @@ package io.swarmdns.admin.steer;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.settings.DrainSettings;
 import io.swarmdns.authority.settings.Settings;
@@ -97,7 +98,8 @@ public final class SteeringChange {
     if (value.getRestricted() && spec.hasCheck()) {
       requirePublic(key, pool);
     }
-    reply.addAllWarnings(SteeringWarnings.of(pool, uses.context().checkGuard()));
+    reply.addAllDiagnostics(
+        FindingCode.STEERING.ofEach(SteeringWarnings.of(pool, uses.context().checkGuard())));
     var known =
         before.get(key).stream()
             .flatMap(old -> before.pool(old).targets().stream())
@@ -106,7 +108,7 @@ public final class SteeringChange {
     drains
         .bypass(pool.ownedBy(SteeringSettings.zone(key)), List.of(), host -> !known.contains(host))
         .map(Problem::text)
-        .ifPresent(reply::addWarnings);
+        .ifPresent(warning -> reply.addDiagnostics(FindingCode.STEERING.of(warning)));
     add(key, value.build());
   }
 
@@ -114,7 +116,9 @@ public final class SteeringChange {
     var key = SteeringHandler.key(Kind.STEERING_POLICY, spec.getZone(), spec.getName());
     new SteeringWarnings(uses.context())
         .ofRules(validated(key, () -> SteeringSpecs.rules(spec)))
-        .forEach(text -> reply.addWarnings(SteeringSettings.describe(key) + ": " + text));
+        .forEach(text ->
+            reply.addDiagnostics(
+                FindingCode.STEERING.of(SteeringSettings.describe(key) + ": " + text)));
     add(
         key,
         value(key, reach).setPolicy(spec.toBuilder().setZone(SteeringSettings.zone(key))).build());

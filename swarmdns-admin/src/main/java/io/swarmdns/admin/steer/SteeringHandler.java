@@ -6,6 +6,7 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.settings.SteeringSettings;
 import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.proto.ApplySteeringReply;
@@ -82,7 +83,9 @@ public record SteeringHandler(AdminContext context, SteeringUsesHandler uses) {
     var now = settings();
     var setting = existing(now, key);
     var warnings = SteeringWarnings.of(now.pool(setting), context.checkGuard());
-    return info(now, setting).toBuilder().addAllWarnings(warnings).build();
+    return info(now, setting).toBuilder()
+        .addAllDiagnostics(FindingCode.STEERING.ofEach(warnings))
+        .build();
   }
 
   private PoolInfo info(SteeringSettings now, Setting setting) {

@@ -1,13 +1,13 @@
 package io.swarmdns.admin.timed;
 
+import io.swarmdns.admin.finding.change.ChangeWarnings;
+import io.swarmdns.admin.finding.change.StepWarnings;
 import io.swarmdns.admin.lookup.StoredNames;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
-import io.swarmdns.admin.rpc.Diagnostics;
 import io.swarmdns.admin.zone.GroupHandlers;
-import io.swarmdns.admin.zone.edit.ChangeWarnings;
 import io.swarmdns.admin.zone.edit.EditPlan;
-import io.swarmdns.admin.zone.edit.StepWarnings;
+import io.swarmdns.authority.finding.FindingMessages;
 import io.swarmdns.authority.state.PlannedZone;
 import io.swarmdns.authority.state.PlannedZones;
 import io.swarmdns.authority.submit.GroupContext;
@@ -159,11 +159,7 @@ final class TimedEdit {
   private void requireGuardsPassed() throws TimedChangeRefused {
     var refused = Refused.newBuilder().setKind(Refused.Kind.GUARDED).setOrigin(zone.toString());
     for (var refusal : summary().getEffects().getRefusalsList()) {
-      refused.addProblems(
-          Diagnostics.of(
-              "guard-" + refusal.getGuard(),
-              "guard %s: %s (%s)"
-                  .formatted(refusal.getGuard(), refusal.getReason(), refusal.getRemedy())));
+      refused.addProblems(FindingMessages.of(refusal));
     }
     if (refused.getProblemsCount() > 0) {
       throw new TimedChangeRefused(refused.build());

@@ -1,8 +1,8 @@
 package io.swarmdns.admin.timed;
 
+import io.swarmdns.admin.finding.change.OperationTarget;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.admin.zone.edit.OperationTarget;
 import io.swarmdns.authority.timed.TimedChangeRefused;
 import io.swarmdns.authority.timed.TimedRRset;
 import io.swarmdns.proto.Operation;

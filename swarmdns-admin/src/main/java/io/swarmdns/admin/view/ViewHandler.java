@@ -1,11 +1,12 @@
 package io.swarmdns.admin.view;
 
 import io.grpc.Status;
+import io.swarmdns.admin.finding.change.ViewWarnings;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
-import io.swarmdns.admin.zone.edit.ViewWarnings;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.proto.DeleteViewRequest;
@@ -32,7 +33,8 @@ public record ViewHandler(AdminContext context) {
     var shadowed = report.shadowed();
     for (var view : report.views()) {
       var info = report.info(view);
-      Optional.ofNullable(shadowed.get(view.getName())).ifPresent(info::addWarnings);
+      Optional.ofNullable(shadowed.get(view.getName()))
+          .ifPresent(warning -> info.addDiagnostics(FindingCode.ACCESS.of(warning)));
       reply.addViews(info);
     }
     return reply.build();
@@ -52,13 +54,14 @@ public record ViewHandler(AdminContext context) {
     var info =
         report
             .info(stored.orElse(view))
-            .addAllWarnings(report.shadowed().values())
-            .addAllWarnings(ofViews.ofSettingsSince(earlier));
+            .addAllDiagnostics(FindingCode.ACCESS.ofEach(report.shadowed().values()))
+            .addAllDiagnostics(ofViews.ofSettingsSince(earlier));
     var permissions = new ViewUses(context, before, view.getName()).permissions();
     if (before.get(Kind.VIEW, view.getName()).isEmpty() && !permissions.isEmpty()) {
-      info.addWarnings(
-          "these existing permissions name view %s and now take effect: %s; remove any that were meant for a former view of this name"
-              .formatted(view.getName(), ViewUses.text(permissions)));
+      info.addDiagnostics(
+          FindingCode.ACCESS.of(
+              "these existing permissions name view %s and now take effect: %s; remove any that were meant for a former view of this name"
+                  .formatted(view.getName(), ViewUses.text(permissions))));
     }
     return info.build();
   }

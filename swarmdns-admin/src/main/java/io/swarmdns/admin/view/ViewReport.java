@@ -2,6 +2,7 @@ package io.swarmdns.admin.view;
 
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.ZoneVisibility;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.settings.ViewSettings;
 import io.swarmdns.authority.settings.ViewText;
@@ -71,7 +72,8 @@ final class ViewReport {
                 .flatMap(zone -> unusedReference(view, ZoneId.parse(zone)).stream())
                 .findFirst())
         .flatMap(Optional::stream)
-        .forEach(problem -> info.addWarnings("view " + view.getName() + ": " + problem));
+        .forEach(problem ->
+            info.addDiagnostics(FindingCode.ACCESS.of("view " + view.getName() + ": " + problem)));
     return info.setZones(zoneCounts.getOrDefault(view.getName(), 0L).intValue());
   }
 

@@ -6,6 +6,7 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.admin.rpc.ZoneListCheck;
 import io.swarmdns.authority.acl.ZoneSelection;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.ZonePrivacy;
 import io.swarmdns.proto.CatalogInfo;
@@ -148,7 +149,7 @@ public record CatalogHandler(AdminContext context, PrimaryServerHandler primarie
     var zone = actor.requireZone(request.getOrigin());
     var done = context.change(actor, now -> release(now, zone));
     return context.clusterSettings().isPrivate(zone)
-        ? done.toBuilder().setAdvice("it stays private").build()
+        ? done.toBuilder().addDiagnostics(FindingCode.SETTINGS.of("it stays private")).build()
         : done;
   }
 

@@ -6,7 +6,7 @@ import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminChannel;
 import io.swarmdns.admin.rpc.AdminContext;
-import io.swarmdns.admin.rpc.Diagnostics;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.Done;
@@ -53,12 +53,11 @@ public record ReleaseHandler(AdminContext context, BindableService service) {
       }
       // A zone can be released while its holders are unreachable.
       done.addDiagnostics(
-          Diagnostics.of(
-              "not-checked",
+          FindingCode.NOT_CHECKED.of(
               "could not check whether %s was transferred or needs its DNSSEC keys: %s"
                   .formatted(id, e.getStatus().getDescription())));
     }
-    return done.setAdvice(Diagnostics.text(done.getDiagnosticsList())).build();
+    return done.build();
   }
 
   static List<TextProblem> warnings(ZoneInfo zone) {
@@ -72,14 +71,12 @@ public record ReleaseHandler(AdminContext context, BindableService service) {
     var failure = zone.getFailure();
     if (zone.getAwaited()) {
       done.addDiagnostics(
-          Diagnostics.of(
-              "never-transferred",
+          FindingCode.NEVER_TRANSFERRED.of(
               "%s has never been transferred%s; releasing drops the zone, so the cluster will not serve it"
                   .formatted(zone.getOrigin(), failure.isEmpty() ? "" : " (" + failure + ")")));
     } else if (!failure.isEmpty()) {
       done.addDiagnostics(
-          Diagnostics.of(
-              "refresh",
+          FindingCode.REFRESH.of(
               zone.getOrigin()
                   + " may be out of date, because its last refresh failed: "
                   + failure));
@@ -89,8 +86,7 @@ public record ReleaseHandler(AdminContext context, BindableService service) {
   private static void addSignatures(ZoneInfo zone, Done.Builder done) {
     if (zone.getPresignedUntilMillis() > 0) {
       done.addDiagnostics(
-          Diagnostics.of(
-              "keys-missing",
+          FindingCode.KEYS_MISSING.of(
               "%1$s is signed, and the cluster cannot edit it or renew its signatures without the private keys. Validating resolvers will reject the zone when the signatures expire, at %2$s. After the release, run: swarmctl dnssec import %1$s KEY-FILES"
                   .formatted(
                       ShellCommand.word(zone.getOrigin()),
@@ -117,7 +113,8 @@ public record ReleaseHandler(AdminContext context, BindableService service) {
           "%s has ALIAS or LUA records from PowerDNS that have no effect yet, for example at %s; convert them with: swarmctl zone release --convert-powerdns %1$s"
               .formatted(ShellCommand.word(zone), first.getOwner());
       done.addDiagnostics(
-          Diagnostics.about("powerdns-records", zone, message)
+          FindingCode.POWERDNS_RECORDS
+              .about(zone, message)
               .setOwner(first.getOwner())
               .setType(first.getType()));
     }

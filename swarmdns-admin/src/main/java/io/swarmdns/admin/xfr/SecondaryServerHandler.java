@@ -1,15 +1,15 @@
 package io.swarmdns.admin.xfr;
 
+import io.swarmdns.admin.finding.change.ViewWarnings;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.admin.rpc.Diagnostics;
 import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.admin.rpc.ZoneListCheck;
 import io.swarmdns.admin.rpc.ZoneNotFound;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
-import io.swarmdns.admin.zone.edit.ViewWarnings;
 import io.swarmdns.authority.client.ServerAddress;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.notify.NotifyAction;
 import io.swarmdns.authority.notify.NotifyOptions;
 import io.swarmdns.authority.notify.NotifySet;
@@ -23,6 +23,7 @@ import io.swarmdns.proto.SecondarySetting;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneAtSecondaries;
 import io.swarmdns.proto.ZoneAtSecondary;
 import io.swarmdns.proto.ZoneRequest;
@@ -83,11 +84,10 @@ public record SecondaryServerHandler(AdminContext context, GroupHandlerRegistry 
     return done(replaced, ofViews.ofSettingsSince(earlier));
   }
 
-  private static Done done(Stream<String> replacements, List<String> ofViews) {
+  private static Done done(Stream<String> replacements, List<TextProblem> ofViews) {
     var done = Done.newBuilder();
-    replacements.forEach(text -> done.addDiagnostics(Diagnostics.of("setting-replaced", text)));
-    ofViews.forEach(text -> done.addDiagnostics(Diagnostics.of("access", text)));
-    return done.setAdvice(Diagnostics.text(done.getDiagnosticsList())).build();
+    replacements.forEach(text -> done.addDiagnostics(FindingCode.SETTING_REPLACED.of(text)));
+    return done.addAllDiagnostics(ofViews).build();
   }
 
   /// A server has one flag for private zones, so a different flag would widen the old zones or the

@@ -10,6 +10,7 @@ import io.swarmdns.authority.catalog.CatalogReader;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.client.TargetServer;
 import io.swarmdns.authority.client.TransferFailed;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.RrsigLookup;
 import io.swarmdns.authority.tsig.TsigSharedKey;
@@ -136,7 +137,8 @@ public record CompareHandler(
             "compared by queries, which do not cover glue, delegations to the server's own zones or"
                 + " names that only the server has (except www, _dmarc and *), because the AXFR failed: "
                 + reason)
-        .ifPresent(summary::setWarning);
+        .map(FindingCode.ZONE::of)
+        .ifPresent(summary::addDiagnostics);
     return summary;
   }
 

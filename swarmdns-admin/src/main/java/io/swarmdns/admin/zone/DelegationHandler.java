@@ -12,6 +12,7 @@ import io.swarmdns.authority.delegation.DelegationRules;
 import io.swarmdns.authority.delegation.ParentUpdate;
 import io.swarmdns.authority.dnssec.ParentZones;
 import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.settings.DelegationSettings;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.ZoneMessages;
@@ -144,8 +145,11 @@ public record DelegationHandler(AdminContext context) {
     changes.stream()
         .filter(change -> !NoteKind.isNote(change.type()))
         .forEach(change -> addLines(change, reply));
-    hiddenWarning(parent, update.hiddenNames()).ifPresent(reply::addWarnings);
-    return reply.addAllWarnings(warnings(child, delegation)).build();
+    hiddenWarning(parent, update.hiddenNames())
+        .ifPresent(warning -> reply.addDiagnostics(FindingCode.SETTINGS.of(warning)));
+    return reply
+        .addAllDiagnostics(FindingCode.SETTINGS.ofEach(warnings(child, delegation)))
+        .build();
   }
 
   private void requireExisting(ZoneId child) {

@@ -3,17 +3,18 @@ package io.swarmdns.admin.zone;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.swarmdns.admin.finding.change.ValidationWarnings;
+import io.swarmdns.admin.finding.change.ViewWarnings;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.ZoneNotFound;
-import io.swarmdns.admin.zone.edit.ValidationWarnings;
-import io.swarmdns.admin.zone.edit.ViewWarnings;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.ZoneTakeover;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.notify.NotifyAction;
 import io.swarmdns.authority.notify.SecondaryReply;
-import io.swarmdns.authority.problem.Problem;
+import io.swarmdns.authority.problem.ProblemMessages;
 import io.swarmdns.authority.settings.DelegationSettings;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SettingsWriter;
@@ -46,7 +47,7 @@ public record PrivacyHandler(AdminContext context, GroupHandlerRegistry groups) 
     reply.setChanged(privacy.isPrivate(zone) != request.getPrivate());
     if (!request.getPrivate()) {
       awaitLive(group, privacy.makePublic(actor.author(), zone), reply);
-      return reply.addAllWarnings(new ViewWarnings(context).ofContent(zone)).build();
+      return reply.addAllDiagnostics(new ViewWarnings(context).ofContent(zone)).build();
     }
     // Most secondary servers no longer count as the zone's servers once it is private.
     reply.addAllSecondaries(secondariesWithCopy(group, zone));
@@ -78,9 +79,10 @@ public record PrivacyHandler(AdminContext context, GroupHandlerRegistry groups) 
           .orElseGet(() ->
               context.remoteGroups().call(number, admin -> admin.getZone(request)).getOverlay());
     } catch (StatusRuntimeException e) {
-      reply.addWarnings(
-          "cannot check whether %s is an overlay that is still public: %s; repeat the request"
-              .formatted(zone, e.getStatus().getDescription()));
+      reply.addDiagnostics(
+          FindingCode.ACCESS.of(
+              "cannot check whether %s is an overlay that is still public: %s; repeat the request"
+                  .formatted(zone, e.getStatus().getDescription())));
       return false;
     } finally {
       asOwner.detach(outer);
@@ -151,12 +153,17 @@ public record PrivacyHandler(AdminContext context, GroupHandlerRegistry groups) 
     long settingsIndex = context.state().position().index();
     if (!context.rootGroup().waits().awaitAll(settingsIndex, LIVE_TIMEOUT_MILLIS)
         || !group.waits().awaitAll(committed.index(), LIVE_TIMEOUT_MILLIS)) {
-      reply.addWarnings("not every live node has applied the change yet; see swarmctl status");
+      reply.addDiagnostics(
+          FindingCode.ACCESS.of(
+              "not every live node has applied the change yet; see swarmctl status"));
     }
   }
 
   private ZonePrivacyReply withWarnings(ZonePrivacyReply.Builder reply, ZoneId zone) {
-    new ValidationWarnings(context).of(zone).map(Problem::text).ifPresent(reply::addWarnings);
-    return reply.addAllWarnings(new ViewWarnings(context).ofContent(zone)).build();
+    new ValidationWarnings(context)
+        .of(zone)
+        .map(ProblemMessages::toFinding)
+        .ifPresent(reply::addDiagnostics);
+    return reply.addAllDiagnostics(new ViewWarnings(context).ofContent(zone)).build();
   }
 }

@@ -10,6 +10,7 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.steer.HealthCheck.Reach;
+import io.swarmdns.zone.store.EditError;
 import io.swarmdns.zone.store.Proposal;
 import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneResult;
@@ -68,12 +69,15 @@ record AliasChecks(GroupContents state, EditRequest request, Proposal proposal) 
     return after.stream()
         .filter(alias -> !before.contains(alias) && isLoop(id, alias.target()))
         .findFirst()
-        .flatMap(alias ->
-            refusal(
-                id,
-                "%s: the ALIAS record forms a loop, because its target %s leads back to itself"
-                    .formatted(alias.owner(), alias.target()),
-                "choose another target, or first change the target's ALIAS or CNAME record"));
+        .map(alias ->
+            EditError.at(
+                    alias.owner(),
+                    RrType.ALIAS,
+                    "the ALIAS record forms a loop, because its target %s leads back to itself"
+                        .formatted(alias.target()))
+                .withAdvice(
+                    "choose another target, or first change the target's ALIAS or CNAME record"))
+        .map(error -> ZoneMessages.refused(Refused.Kind.INVALID, id, error));
   }
 
   private static Optional<Refused> refusal(ZoneId zone, String problem, String advice) {

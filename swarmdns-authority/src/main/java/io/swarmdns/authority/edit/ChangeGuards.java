@@ -1,5 +1,6 @@
 package io.swarmdns.authority.edit;
 
+import io.swarmdns.authority.finding.FindingMessages;
 import io.swarmdns.authority.guard.ChangeImpact;
 import io.swarmdns.authority.guard.ConcurrentChanges;
 import io.swarmdns.authority.guard.GuardCheck;
@@ -263,14 +264,9 @@ final class ChangeGuards {
         var impact = finding.impact().with(finding.assessment());
         for (var refusal :
             pauses.apply(request.author(), check, impact, refusals(zone, check, impact))) {
-          // The remedy is part of the message, because logs and alerts omit the advice.
           var text = "%s (%s)".formatted(refusal.getReason(), refusal.getRemedy());
-          var shown = judgesHiddenParent(zone, check) ? GuardedZones.HIDDEN_REFUSAL : text;
-          refused
-              .setOrigin(zone.toString())
-              .addProblemsBuilder()
-              .setCode("guard-" + refusal.getGuard())
-              .setMessage("guard " + refusal.getGuard() + ": " + shown);
+          var shown = judgesHiddenParent(zone, check) ? GuardedZones.hidden(refusal) : refusal;
+          refused.setOrigin(zone.toString()).addProblems(FindingMessages.of(shown));
           services()
               .refused(
                   check.protection().zone(),

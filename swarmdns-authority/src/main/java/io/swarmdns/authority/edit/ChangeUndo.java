@@ -10,6 +10,7 @@ import io.swarmdns.proto.Refused;
 import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.EditError;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
@@ -18,7 +19,6 @@ import io.swarmdns.zone.store.Soa;
 import io.swarmdns.zone.store.UpdatedRRsets;
 import io.swarmdns.zone.store.ZoneNotes;
 import io.swarmdns.zone.store.ZonemdRecords;
-import io.swarmdns.zone.text.RecordTypes;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -137,18 +137,18 @@ record ChangeUndo(GroupContents state, ZoneId zone) {
             .min(Comparator.comparingInt(change -> steps.indexOf(laterStep(later, change))));
     if (conflict.isPresent()) {
       var step = laterStep(later, conflict.get());
-      throw new ChangesetRefused(
-          Refused.Kind.PRECONDITION,
-          zone,
-          "%s %s was changed again by %s at serial %s: %s"
+      var cause =
+          " was changed again by %s at serial %s: %s"
               .formatted(
-                  conflict.get().owner(),
-                  RecordTypes.name(NoteKind.recordType(conflict.get().type())),
                   step.getAuthor(),
                   Integer.toUnsignedString(step.getAfter().getSerial()),
                   isInterleaved(step, newestReverted, steps)
                       ? "a timed change overlaps the other change, so set the RRset with swarmctl record set"
-                      : remedy(step, steps)));
+                      : remedy(step, steps));
+      var error =
+          EditError.ofRRset(
+              conflict.get().owner(), NoteKind.recordType(conflict.get().type()), cause);
+      throw new ChangesetRefused(ZoneMessages.refused(Refused.Kind.PRECONDITION, zone, error));
     }
   }
 

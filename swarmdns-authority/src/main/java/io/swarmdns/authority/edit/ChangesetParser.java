@@ -6,6 +6,7 @@ import static io.swarmdns.authority.edit.OperationParser.preconditions;
 import static io.swarmdns.authority.edit.OperationParser.zoneId;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.guard.GuardedAuthor;
 import io.swarmdns.authority.state.SizeThresholds;
 import io.swarmdns.authority.state.ZoneMessages;
@@ -446,7 +447,10 @@ public final class ChangesetParser {
         .filter(problem -> problem.severity() == severity)
         .map(problem ->
             TextProblem.newBuilder()
+                .setCode(severity == Problem.Severity.WARNING ? FindingCode.RECORD.toString() : "")
                 .setLine(problem.line())
+                .setOwner(problem.owner())
+                .setType(problem.type())
                 .setMessage(problem.message())
                 .setAdvice(problem.advice())
                 .build())

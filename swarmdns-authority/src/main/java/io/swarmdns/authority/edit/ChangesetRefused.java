@@ -27,6 +27,10 @@ public final class ChangesetRefused extends Exception {
     this(kind, zone.toString(), problem, "");
   }
 
+  ChangesetRefused(Refused.Kind kind, ZoneId zone, String problem, String advice) {
+    this(kind, zone.toString(), problem, advice);
+  }
+
   static ChangesetRefused malformed(String zone, String problem) {
     return new ChangesetRefused(Refused.Kind.MALFORMED, zone, problem, "");
   }

@@ -1,8 +1,8 @@
 package io.swarmdns.authority.edit;
 
+import io.swarmdns.authority.finding.FindingMessages;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.Refused;
-import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneSerial;
 import io.swarmdns.raft.log.LogException;
 import io.swarmdns.raft.log.LogOverloadedException;
@@ -13,7 +13,6 @@ import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
-import java.util.stream.Collectors;
 
 /// The outcome of a submitted edit: committed, rejected, sent to a node that is not the leader, or
 /// unknown.
@@ -48,9 +47,7 @@ public sealed interface EditOutcome {
       case Rejected(var refused) ->
           refused.getProblemsCount() == 0
               ? refused.getKind().name()
-              : refused.getProblemsList().stream()
-                  .map(TextProblem::getMessage)
-                  .collect(Collectors.joining("; "));
+              : FindingMessages.text(refused.getProblemsList());
       case NotLeader _ -> "this node is no longer the leader";
       case Unknown(var reason) -> "the outcome is unknown: " + reason;
     };
@@ -58,7 +55,11 @@ public sealed interface EditOutcome {
 
   /// Creates a rejection that does not concern a single zone.
   static EditOutcome rejected(Refused.Kind kind, String problem) {
-    return new Rejected(ZoneMessages.refused(kind, "", problem, ""));
+    return rejected(kind, problem, "");
+  }
+
+  static EditOutcome rejected(Refused.Kind kind, String problem, String advice) {
+    return new Rejected(ZoneMessages.refused(kind, "", problem, advice));
   }
 
   /// Creates a rejection that concerns one zone.

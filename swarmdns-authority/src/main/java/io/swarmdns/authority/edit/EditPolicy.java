@@ -42,7 +42,8 @@ record EditPolicy(GroupContents state) {
         throw new ChangesetRefused(
             Kind.OVERLOADED,
             zone,
-            "the whole zone is being signed: retry the change when signing has finished");
+            "the whole zone is being signed",
+            "retry the change when signing has finished");
       }
     }
     if (edit instanceof ZoneEditRequest.FullZone whole && !state.has(zone)) {
@@ -134,8 +135,8 @@ record EditPolicy(GroupContents state) {
         throw new ChangesetRefused(
             Kind.FOLLOWS_FILE,
             zone,
-            "the zone is stored only in a zone file, which a dynamic update cannot modify;"
-                + " to allow updates, detach the zone from its file with: swarmctl zone release "
+            "the zone is stored only in a zone file, which a dynamic update cannot modify",
+            "to allow updates, detach the zone from its file with: swarmctl zone release "
                 + ShellCommand.word(zone));
       }
       return;
@@ -147,9 +148,10 @@ record EditPolicy(GroupContents state) {
           zone,
           follows.isEmpty()
               ? "the change comes from a zone file, but the zone does not currently follow a file"
-              : "the zone follows a zone file on node "
-                  + follows
-                  + ": edit that file, or detach the zone from it with: swarmctl zone release "
+              : "the zone follows a zone file on node " + follows,
+          follows.isEmpty()
+              ? ""
+              : "edit that file, or detach the zone from it with: swarmctl zone release "
                   + ShellCommand.word(zone));
     }
   }

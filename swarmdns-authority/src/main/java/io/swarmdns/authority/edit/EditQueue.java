@@ -95,9 +95,8 @@ final class EditQueue {
         var full =
             EditOutcome.rejected(
                 Refused.Kind.OVERLOADED,
-                "the leader is overloaded: "
-                    + queue.size()
-                    + " changes are already queued; retry later");
+                "the leader is overloaded: " + queue.size() + " changes are already queued",
+                "retry later");
         return Optional.of(CompletableFuture.completedFuture(full));
       }
       queue.addLast(task);

@@ -7,9 +7,9 @@ import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.FinishedChangeset;
 import io.swarmdns.proto.HistoryRecord.Source;
 import io.swarmdns.proto.Refused;
+import io.swarmdns.zone.store.EditError;
 import io.swarmdns.zone.store.Proposal;
 import io.swarmdns.zone.store.ZoneResult;
-import io.swarmdns.zone.text.RecordTypes;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -40,13 +40,13 @@ record ProposalChecks(GroupState state, int bodyBytesMax) {
         if (child.isPresent()
             && !Objects.equals(change.before(), change.after())
             && !proposal.derivedZones().contains(result.zone())) {
-          return Optional.of(
-              ZoneMessages.refused(
-                  Refused.Kind.INVALID,
-                  result.zone().toString(),
-                  "%s %s is managed by the cluster, and follows the child zone %s"
-                      .formatted(change.owner(), RecordTypes.name(change.type()), child.get()),
-                  ManagedRRsets.advice(child.get())));
+          var error =
+              EditError.ofRRset(
+                      change.owner(),
+                      change.type(),
+                      " is managed by the cluster, and follows the child zone " + child.get())
+                  .withAdvice(ManagedRRsets.advice(child.get()));
+          return Optional.of(ZoneMessages.refused(Refused.Kind.INVALID, result.zone(), error));
         }
       }
     }

@@ -21,6 +21,7 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningPlan;
+import io.swarmdns.zone.store.EditError;
 import io.swarmdns.zone.store.EditOperation;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.NoteRule;
@@ -175,11 +176,14 @@ record RequestTranslator(GroupContents state, EditPolicy policy) {
       var notes = zone == null ? ZoneNotes.NONE : zone.get().notes();
       for (var names : renames.entrySet()) {
         if (notes.at(names.getKey()).keySet().stream().anyMatch(NoteKind.TIMED::has)) {
-          throw new ChangesetRefused(
-              Refused.Kind.PRECONDITION,
-              id,
-              "%s has a timed change, which would not follow the rename; confirm or cancel it first, see swarmctl change list %s"
-                  .formatted(names.getKey(), ShellCommand.word(id)));
+          var owner = names.getKey();
+          var error =
+              new EditError(
+                  owner,
+                  0,
+                  owner + " has a timed change, which would not follow the rename",
+                  "confirm or cancel it first, see swarmctl change list " + ShellCommand.word(id));
+          throw new ChangesetRefused(ZoneMessages.refused(Refused.Kind.PRECONDITION, id, error));
         }
         for (var note : notes.at(names.getKey()).entrySet()) {
           int type = note.getKey();
@@ -363,8 +367,8 @@ record RequestTranslator(GroupContents state, EditPolicy policy) {
           zone,
           "serial "
               + Integer.toUnsignedString(serial)
-              + " cannot be restored from the zone's history; see swarmctl zone history "
-              + ShellCommand.word(zone));
+              + " cannot be restored from the zone's history",
+          "see swarmctl zone history " + ShellCommand.word(zone));
     }
     if (wasUnsignedAfter(zone, serial)) {
       steps =

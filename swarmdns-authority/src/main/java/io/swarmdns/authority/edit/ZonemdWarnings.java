@@ -1,6 +1,8 @@
 package io.swarmdns.authority.edit;
 
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.proto.TextProblem;
+import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.UnsignedZonemd;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -15,12 +17,9 @@ public final class ZonemdWarnings {
   public static Optional<TextProblem> ofEdit(ZoneVersion zone, List<RRsetChange> changes) {
     return UnsignedZonemd.removalWarning(zone, changes)
         .map(message ->
-            TextProblem.newBuilder()
-                .setCode("zonemd-removed")
+            FindingCode.ZONEMD_REMOVED
+                .about(zone.origin(), RrType.ZONEMD, message)
                 .setZone(zone.id().toString())
-                .setOwner(zone.origin().toString())
-                .setType("ZONEMD")
-                .setMessage(message)
                 .setAdvice(
                     "if secondary servers require a digest, sign the zone with a policy that has --zonemd true")
                 .build());

@@ -8,7 +8,6 @@ import io.swarmdns.proto.AnswerEffect;
 import io.swarmdns.proto.GuardRefusal;
 import io.swarmdns.proto.RRsetKey;
 import io.swarmdns.zone.name.DomainName;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -93,6 +92,18 @@ public record GuardCheck(
         .build();
   }
 
+  /// @param rrsets the RRsets that the reason names, in the form of [Protection#lock]
+  private GuardRefusal refusal(Guard guard, String reason, List<String> rrsets) {
+    var refusal = refusal(guard, reason).toBuilder();
+    if (!rrsets.isEmpty()) {
+      int space = rrsets.getFirst().lastIndexOf(' ');
+      refusal
+          .setOwner(rrsets.getFirst().substring(0, space))
+          .setType(rrsets.getFirst().substring(space + 1));
+    }
+    return refusal.build();
+  }
+
   private Stream<AnswerEffect> guardedLosses(ChangeImpact impact) {
     return applies(Guard.IN_USE)
         ? impact.losses().stream().filter(loss -> !loss.getExempt())
@@ -100,30 +111,38 @@ public record GuardCheck(
   }
 
   public List<GuardRefusal> refusals(ChangeImpact impact, GuardServices.Usage usage) {
-    var refusals = new ArrayList<GuardRefusal>();
-    for (var guard : Guard.values()) {
-      var reason =
-          switch (guard) {
-            case IN_USE -> inUse(impact, usage);
-            case MASS_DELETION -> massDeletion(impact.deletions());
-            case LOCKED ->
-                Optional.of(impact.locked())
-                    .filter(locks -> !locks.isEmpty())
-                    .map(locks ->
-                        "the change affects locked records: "
-                            + named(locks.stream(), locks.size()));
-          };
-      reason.filter(_ -> applies(guard)).ifPresent(text -> refusals.add(refusal(guard, text)));
-    }
-    return refusals;
+    return Stream.of(Guard.values())
+        .filter(this::applies)
+        .flatMap(guard -> refusal(guard, impact, usage).stream())
+        .toList();
   }
 
-  private Optional<String> inUse(ChangeImpact impact, GuardServices.Usage usage) {
+  private Optional<GuardRefusal> refusal(
+      Guard guard, ChangeImpact impact, GuardServices.Usage usage) {
+    return switch (guard) {
+      case IN_USE -> inUse(impact, usage);
+      case MASS_DELETION ->
+          massDeletion(impact.deletions())
+              .map(reason -> refusal(guard, reason, impact.deletions().examples()));
+      case LOCKED ->
+          Optional.of(impact.locked())
+              .filter(locks -> !locks.isEmpty())
+              .map(locks ->
+                  refusal(
+                      guard,
+                      "the change affects locked records: " + named(locks.stream(), locks.size()),
+                      locks));
+    };
+  }
+
+  private Optional<GuardRefusal> inUse(ChangeImpact impact, GuardServices.Usage usage) {
     if (impact.losses().size() > AnswerDiff.LOSSES_MAX) {
       return Optional.of(
-          "the change removes more than "
-              + AnswerDiff.LOSSES_MAX
-              + " answers, which are too many to check their use");
+          refusal(
+              Guard.IN_USE,
+              "the change removes more than "
+                  + AnswerDiff.LOSSES_MAX
+                  + " answers, which are too many to check their use"));
     }
     long sinceMillis = Math.max(0, nowMillis - protection.inUsePeriod().toMillis());
     var used =
@@ -134,10 +153,14 @@ public record GuardCheck(
                     || !loss.getUsage().getNeededBy().isEmpty())
             .sorted(Comparator.comparing(AnswerEffect::getUsage, EffectText.BUSIEST_FIRST))
             .toList();
-    return used.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            named(used.stream().map(loss -> EffectText.of(loss, nowMillis)), used.size()));
+    var reason = named(used.stream().map(loss -> EffectText.of(loss, nowMillis)), used.size());
+    return used.stream()
+        .findFirst()
+        .map(first ->
+            refusal(Guard.IN_USE, reason).toBuilder()
+                .setOwner(first.getName())
+                .setType(first.getType())
+                .build());
   }
 
   private Optional<String> massDeletion(ChangeImpact.Deletions deletions) {

@@ -109,7 +109,8 @@ public final class SettingsBarrier {
       return Optional.of(
           EditOutcome.rejected(
               Refused.Kind.MOVING,
-              "the zone's leader has not received a recent change of the zone's settings: retry, and check placement group 0 with swarmctl status"));
+              "the zone's leader has not received a recent change of the zone's settings",
+              "retry, and check placement group 0 with swarmctl status"));
     }
     long resolved = request.getResolvedIndex();
     return resolved > 0

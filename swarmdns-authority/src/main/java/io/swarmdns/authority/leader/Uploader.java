@@ -123,8 +123,8 @@ public final class Uploader {
           Refused.Kind.TOO_LARGE,
           "the zone exceeds the replicated log's limit of "
               + mebibytes(BYTES_MAX)
-              + " MiB per zone (about 50 million records): delegate"
-              + " some of its names to a separate zone");
+              + " MiB per zone (about 50 million records)",
+          "delegate some of its names to a separate zone");
     }
     var directory = state.uploadDirectory().toFile();
     if (directory.exists()) { // otherwise the first part creates it
@@ -136,7 +136,8 @@ public final class Uploader {
                 + mebibytes(COPIES_ON_DISK * bytes)
                 + " MiB of disk space on each node, but the leader has only "
                 + mebibytes(free)
-                + " MiB free: free up disk space on the leader");
+                + " MiB free",
+            "free up disk space on the leader");
       }
     }
     return Optional.empty();
@@ -146,8 +147,8 @@ public final class Uploader {
     return Math.toIntExact((bytes + (1 << 20) - 1) >> 20);
   }
 
-  private static Optional<EditOutcome> refused(Refused.Kind kind, String problem) {
-    return Optional.of(EditOutcome.rejected(kind, problem));
+  private static Optional<EditOutcome> refused(Refused.Kind kind, String problem, String advice) {
+    return Optional.of(EditOutcome.rejected(kind, problem, advice));
   }
 
   /// Uploads a zone. A retry of a request that is still in progress gets the same outcome.

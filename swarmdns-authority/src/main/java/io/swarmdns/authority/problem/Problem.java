@@ -3,10 +3,12 @@ package io.swarmdns.authority.problem;
 import io.swarmdns.proto.ClusterProblem.Severity;
 import io.swarmdns.system.ShellCommand;
 import io.swarmdns.system.TaskFailure;
+import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A condition that needs an operator's attention. [ProblemMessages] converts problems to and from
 /// the messages of gossip and of the admin API.
@@ -26,9 +28,18 @@ public record Problem(
     Remedy remedy,
     List<String> nodes,
     Optional<ZoneId> zone,
+    Mentions mentions,
     long sinceMillis) {
   public static final Comparator<Problem> MOST_SEVERE_FIRST =
       Comparator.comparing(Problem::severity).reversed();
+
+  /// The names in the texts. They are not sent to other nodes.
+  ///
+  /// @param zones every zone that the texts mention; empty if they are not known
+  /// @param owner the name of the affected records; can be empty
+  public record Mentions(List<ZoneId> zones, String owner) {
+    static final Mentions UNKNOWN = new Mentions(List.of(), "");
+  }
 
   public Problem {
     nodes = List.copyOf(nodes);
@@ -45,12 +56,30 @@ public record Problem(
   }
 
   public Problem(ProblemKind kind, String message, Remedy remedy) {
-    this(Optional.of(kind), kind.code(), "", message, remedy, List.of(), Optional.empty(), 0);
+    this(
+        Optional.of(kind),
+        kind.code(),
+        "",
+        message,
+        remedy,
+        List.of(),
+        Optional.empty(),
+        Mentions.UNKNOWN,
+        0);
   }
 
   /// Returns a warning that has no kind, because it never appears in the cluster's status.
   public static Problem unlisted(String code, String message, Remedy remedy) {
-    return new Problem(Optional.empty(), code, "", message, remedy, List.of(), Optional.empty(), 0);
+    return new Problem(
+        Optional.empty(),
+        code,
+        "",
+        message,
+        remedy,
+        List.of(),
+        Optional.empty(),
+        Mentions.UNKNOWN,
+        0);
   }
 
   public static Problem of(TaskFailure failure) {
@@ -61,23 +90,46 @@ public record Problem(
   }
 
   public Problem about(String newSubject) {
-    return new Problem(kind, code, newSubject, message, remedy, nodes, zone, sinceMillis);
+    return new Problem(kind, code, newSubject, message, remedy, nodes, zone, mentions, sinceMillis);
   }
 
   public Problem inZone(ZoneId id) {
-    return new Problem(kind, code, subject, message, remedy, nodes, Optional.of(id), sinceMillis);
+    return new Problem(
+        kind, code, subject, message, remedy, nodes, Optional.of(id), mentions, sinceMillis);
+  }
+
+  /// Like [#inZone], for a problem whose texts mention no other zones than these.
+  public Problem inZones(ZoneId id, ZoneId... others) {
+    var all = Stream.concat(Stream.of(id), Stream.of(others)).distinct().toList();
+    return new Problem(
+        kind,
+        code,
+        subject,
+        message,
+        remedy,
+        nodes,
+        Optional.of(id),
+        new Mentions(all, ""),
+        sinceMillis);
+  }
+
+  public Problem at(DomainName owner) {
+    var names = new Mentions(mentions.zones(), owner.toString());
+    return new Problem(kind, code, subject, message, remedy, nodes, zone, names, sinceMillis);
   }
 
   public Problem reportedBy(String node) {
-    return new Problem(kind, code, subject, message, remedy, List.of(node), zone, sinceMillis);
+    return new Problem(
+        kind, code, subject, message, remedy, List.of(node), zone, mentions, sinceMillis);
   }
 
   public Problem since(long millis) {
-    return new Problem(kind, code, subject, message, remedy, nodes, zone, millis);
+    return new Problem(kind, code, subject, message, remedy, nodes, zone, mentions, millis);
   }
 
   public Problem withMessage(String newMessage) {
-    return new Problem(kind, code, subject, newMessage, remedy, nodes, zone, sinceMillis);
+    return new Problem(
+        kind, code, subject, newMessage, remedy, nodes, zone, Mentions.UNKNOWN, sinceMillis);
   }
 
   public boolean is(ProblemKind wanted) {

@@ -4,6 +4,7 @@ import io.swarmdns.proto.ClusterProblem;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.NodeTrouble;
 import io.swarmdns.proto.StatusWarning;
+import io.swarmdns.proto.TextProblem;
 import io.swarmdns.zone.name.ZoneId;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -88,7 +89,19 @@ public final class ProblemMessages {
         remedy,
         nodes,
         Optional.empty(),
+        Problem.Mentions.UNKNOWN,
         trouble.getSinceMillis());
+  }
+
+  /// Returns the warning of a request that has caused the problem.
+  public static TextProblem toFinding(Problem problem) {
+    return TextProblem.newBuilder()
+        .setCode(problem.code())
+        .setZone(problem.zone().map(ZoneId::toString).orElse(""))
+        .addAllZones(problem.mentions().zones().stream().map(ZoneId::toString).toList())
+        .setOwner(problem.mentions().owner())
+        .setMessage(problem.text())
+        .build();
   }
 
   public static StatusWarning toWarning(Problem problem) {
@@ -140,6 +153,7 @@ public final class ProblemMessages {
         Remedy.of(encoded.getRemedy()),
         encoded.getNodesList(),
         Optional.of(encoded.getZone()).filter(zone -> !zone.isEmpty()).map(ZoneId::parse),
+        Problem.Mentions.UNKNOWN,
         encoded.getSinceMillis());
   }
 }

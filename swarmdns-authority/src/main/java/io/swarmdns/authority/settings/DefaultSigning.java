@@ -1,5 +1,6 @@
 package io.swarmdns.authority.settings;
 
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.TextProblem;
@@ -69,14 +70,12 @@ public record DefaultSigning(Settings cluster, ZoneId zone) {
   }
 
   public TextProblem refusalWarning(String reason) {
-    return notice("not-signed", zone + " is not signed by default: " + reason).build();
+    return FindingCode.NOT_SIGNED
+        .about(zone, zone + " is not signed by default: " + reason)
+        .build();
   }
 
   private TextProblem remark(String message) {
-    return notice("signed-by-default", message).setInformational(true).build();
-  }
-
-  private TextProblem.Builder notice(String code, String message) {
-    return TextProblem.newBuilder().setCode(code).setZone(zone.toString()).setMessage(message);
+    return FindingCode.SIGNED_BY_DEFAULT.about(zone, message).setInformational(true).build();
   }
 }

@@ -2,12 +2,14 @@ package io.swarmdns.authority.state;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.swarmdns.authority.finding.FindingMessages;
 import io.swarmdns.proto.RRsetChanges;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneState;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.EditError;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
@@ -169,8 +171,16 @@ public final class ZoneMessages {
           case PREDECESSOR, SUCCESSOR -> Refused.Kind.STALE;
         };
     var refused = Refused.newBuilder().setKind(kind).setOrigin(refusal.zone().toString());
-    refusal.errors().forEach(error -> refused.addProblemsBuilder().setMessage(error));
+    refusal.errors().forEach(error -> refused.addProblems(FindingMessages.of(error)));
     return refused.setRcode(refusal.rcode()).build();
+  }
+
+  public static Refused refused(Refused.Kind kind, ZoneId zone, EditError error) {
+    return Refused.newBuilder()
+        .setKind(kind)
+        .setOrigin(zone.toString())
+        .addProblems(FindingMessages.of(error))
+        .build();
   }
 
   public static Refused refused(Refused.Kind kind, Optional<ZoneId> zone, String problem) {
@@ -193,7 +203,8 @@ public final class ZoneMessages {
   public static Refused moving(ZoneId zone) {
     return refused(
         Refused.Kind.MOVING,
-        Optional.of(zone),
-        "the zone is being moved to another placement group: retry in a moment");
+        zone.toString(),
+        "the zone is being moved to another placement group",
+        "retry in a moment");
   }
 }

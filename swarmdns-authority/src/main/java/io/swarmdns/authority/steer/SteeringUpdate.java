@@ -97,7 +97,9 @@ final class SteeringUpdate {
         .ifPresentOrElse(
             conflict ->
                 problems.add(
-                    zone.id().isInDefaultView() ? conflict : "zone " + zone.id() + ": " + conflict),
+                    zone.id().isInDefaultView()
+                        ? conflict.toString()
+                        : "zone " + zone.id() + ": " + conflict),
             () -> {
               var healthy = Verdict.healthy(deriver.verdicts(), stored, wanted);
               var wasHealthy = SteeredRRset.inheritedHealth(stored, wanted);

@@ -1,7 +1,9 @@
 package io.swarmdns.authority.submit;
 
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.settings.IgnorePatterns;
 import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.authority.timed.TimedImport;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.Refused;
@@ -13,6 +15,7 @@ import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.DerivedData;
 import io.swarmdns.zone.store.DynamicMarks;
+import io.swarmdns.zone.store.EditError;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.Ownership;
@@ -199,9 +202,9 @@ final class ForeignRRsets {
                 .map(error -> refusal(merged, error, cause));
   }
 
-  private static Refused refusal(ZoneVersion merged, String error, String cause) {
-    return Refusals.of(
-        Refused.Kind.INVALID, merged.id(), error, cause + "; see swarmctl record list");
+  private static Refused refusal(ZoneVersion merged, EditError error, String cause) {
+    return ZoneMessages.refused(
+        Refused.Kind.INVALID, merged.id(), error.withAdvice(cause + "; see swarmctl record list"));
   }
 
   /// The number of RRsets that stay although the file has other data for them.
@@ -245,11 +248,8 @@ final class ForeignRRsets {
             : "%d RRsets, such as %s, were not changed by the import because dynamic updates wrote them"
                 .formatted(kept.size(), describe(example));
     return Optional.of(
-        TextProblem.newBuilder()
-            .setCode("dynamic-kept")
-            .setOwner(example.owner().toString())
-            .setType(RecordTypes.name(example.type()))
-            .setMessage(message)
+        FindingCode.DYNAMIC_KEPT
+            .about(example.owner(), NoteKind.recordType(example.type()), message)
             .setAdvice("to change such an RRset, use swarmctl record set or swarmctl record delete")
             .build());
   }

@@ -1,6 +1,7 @@
 package io.swarmdns.authority.submit;
 
 import io.swarmdns.authority.edit.ZonemdWarnings;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.restore.RecoverySerials;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.HistoryRecord.Source;
@@ -8,7 +9,6 @@ import io.swarmdns.proto.Precondition;
 import io.swarmdns.proto.RRsetChanges;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SubmitRequest;
-import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneText;
 import io.swarmdns.zone.store.NoteKind;
@@ -149,10 +149,10 @@ record ImportRequests(GroupContext group, ZoneImport.Job job, ImportBase base) {
           }
           job.tracker()
               .addRecordWarning(
-                  TextProblem.newBuilder()
-                      .setCode("leases-deleted")
-                      .setOwner(change.owner().toString())
-                      .setMessage(
+                  FindingCode.LEASES_DELETED
+                      .about(
+                          change.owner(),
+                          0,
                           "the import deletes the records of DHCP clients, such as "
                               + change.owner())
                       .setAdvice(

@@ -17,7 +17,7 @@ public final class ImportTracker {
   private volatile long records;
   private volatile int unappliedRRsets;
   private volatile LongSupplier replicated = () -> 0;
-  private volatile String warning = "";
+  private volatile List<TextProblem> ofZone = List.of();
   private volatile List<TextProblem> warnings = List.of();
 
   private final List<TextProblem> lasting = new CopyOnWriteArrayList<>();
@@ -46,18 +46,17 @@ public final class ImportTracker {
     return unappliedRRsets;
   }
 
-  /// Sets a warning about the imported zone as a whole, which does not prevent the import. An empty
-  /// string means no warning.
-  public void warning(String text) {
-    warning = text;
+  /// Sets the warnings about the imported zone as a whole.
+  void zoneWarnings(List<TextProblem> findings) {
+    ofZone = findings;
   }
 
-  public void addWarning(String text) {
-    warning(warning().isEmpty() ? text : warning() + "; " + text);
+  public void addZoneWarnings(List<TextProblem> findings) {
+    ofZone = Stream.concat(ofZone.stream(), findings.stream()).toList();
   }
 
-  public String warning() {
-    return warning;
+  public List<TextProblem> zoneWarnings() {
+    return ofZone;
   }
 
   public void warnings(List<TextProblem> ofRecords) {
@@ -80,7 +79,7 @@ public final class ImportTracker {
   }
 
   public boolean hasWarnings() {
-    return !warning.isEmpty() || !warnings.isEmpty();
+    return !ofZone.isEmpty() || !warnings.isEmpty();
   }
 
   public List<TextProblem> warnings() {
@@ -104,7 +103,7 @@ public final class ImportTracker {
         .setUnappliedRrsets(unappliedRRsets)
         .setBytesReplicated(Math.min(replicated.getAsLong(), bytesToReplicate))
         .setBytesToReplicate(bytesToReplicate)
-        .setWarning(warning)
+        .addAllDiagnostics(ofZone)
         .addAllWarnings(warnings)
         .build();
   }

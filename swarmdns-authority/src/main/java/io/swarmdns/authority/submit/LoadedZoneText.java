@@ -1,8 +1,10 @@
 package io.swarmdns.authority.submit;
 
 import io.swarmdns.authority.edit.ChangesetParser;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.memory.MemoryLimitException;
 import io.swarmdns.authority.memory.MemoryMonitor;
+import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.check.LoadedZone;
 import io.swarmdns.zone.check.SignedEdits;
@@ -16,7 +18,6 @@ import io.swarmdns.zone.text.Problem;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The result of loading zone file text for an import: either a zone version with its final serial,
@@ -105,7 +106,7 @@ public final class LoadedZoneText implements AutoCloseable {
       warnings.addAll(base.foreign().warnings());
       stage.warnings(warnings);
       stage.unapplied(base.foreign().unappliedCount());
-      stage.warning(
+      stage.zoneWarnings(
           Stream.of(
                   warning(base, version),
                   base.predecessorWarning(),
@@ -113,7 +114,8 @@ public final class LoadedZoneText implements AutoCloseable {
                   annotations.warning(version, base.hasher()),
                   privacyWarning)
               .filter(text -> !text.isEmpty())
-              .collect(Collectors.joining("; ")));
+              .map(FindingCode.ZONE::of)
+              .toList());
     }
     var result =
         new LoadedZoneText(
@@ -186,7 +188,7 @@ public final class LoadedZoneText implements AutoCloseable {
     return base.version()
         .filter(ZoneVersion::isSigned)
         .flatMap(before -> SignedEdits.soaError(before, version()))
-        .map(problem -> Refusals.of(Refused.Kind.INVALID, version().id(), problem, ""));
+        .map(error -> ZoneMessages.refused(Refused.Kind.INVALID, version().id(), error));
   }
 
   /// The serial that the zone will have after the import.

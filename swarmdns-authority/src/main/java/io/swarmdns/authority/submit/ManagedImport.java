@@ -1,5 +1,6 @@
 package io.swarmdns.authority.submit;
 
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.settings.DelegationSettings;
 import io.swarmdns.authority.settings.ManagedRRsets;
 import io.swarmdns.authority.settings.Settings;
@@ -154,15 +155,13 @@ final class ManagedImport {
     var child = Objects.requireNonNull(kept.get(first));
     var type = RecordTypes.name(first.type());
     var more = differing.size() == 1 ? "" : " (and %d more)".formatted(differing.size() - 1);
+    var message =
+        "%s %s%s stays unchanged, because it is managed by the cluster and follows the child zone %s"
+            .formatted(first.owner(), type, more, child);
     return Optional.of(
-        TextProblem.newBuilder()
-            .setCode("delegation-kept")
-            .setOwner(first.owner().toString())
-            .setType(type)
+        FindingCode.DELEGATION_KEPT
+            .about(first.owner(), first.type(), message)
             .setInformational(!header.getEditedExport())
-            .setMessage(
-                "%s %s%s stays unchanged, because it is managed by the cluster and follows the child zone %s"
-                    .formatted(first.owner(), type, more, child))
             .setAdvice(ManagedRRsets.advice(child))
             .build());
   }

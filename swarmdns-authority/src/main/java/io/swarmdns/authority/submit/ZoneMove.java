@@ -88,7 +88,7 @@ public final class ZoneMove {
     var here = context.groups().apply(now.getGroup());
     if (!now.getMove().isEmpty() || here.isEmpty() || !now.getMaker().isEmpty()) {
       return refused(
-          Refused.Kind.MOVING, zone, "the zone is currently being created or moved: retry later");
+          Refused.Kind.MOVING, zone, "the zone is currently being created or moved", "retry later");
     }
     var rejection = rejection(zone, here.get(), target);
     if (rejection.isEmpty()) { // Otherwise the move would lock the zone, and then be cancelled.
@@ -283,7 +283,8 @@ public final class ZoneMove {
       return refused(
           Refused.Kind.NO_SUCH_ZONE,
           zone,
-          "zone " + zone + " does not exist; see swarmctl zone list");
+          "zone " + zone + " does not exist",
+          "see swarmctl zone list");
     }
     if (source.state().isOverlay(zone) && placed(base).getGroup() != target) {
       return Optional.of(
@@ -305,9 +306,8 @@ public final class ZoneMove {
       return refused(
           Refused.Kind.FOLLOWS_FILE,
           zone,
-          "the zone follows a zone file, which is possible only in group 0;"
-              + " to move the zone, first run: swarmctl zone release "
-              + ShellCommand.word(zone));
+          "the zone follows a zone file, which is possible only in group 0",
+          "to move the zone, first run: swarmctl zone release " + ShellCommand.word(zone));
     }
     return Optional.empty();
   }

@@ -103,7 +103,8 @@ record ZoneMoveCopier(ZoneMove.MoveContext context) {
     return refused(
         Refused.Kind.NO_LEADER,
         zone,
-        "this node has not caught up with the zone's placement group: retry later");
+        "this node has not caught up with the zone's placement group",
+        "retry later");
   }
 
   /// Copies the locked zone and the outcomes of its requests to the target group.
@@ -150,7 +151,8 @@ record ZoneMoveCopier(ZoneMove.MoveContext context) {
           : refused(
               Refused.Kind.NO_LEADER,
               zone,
-              "no node of the target placement group has a copy of the zone yet: retry later");
+              "no node of the target placement group has a copy of the zone yet",
+              "retry later");
     } catch (IOException e) {
       return refused(
           Refused.Kind.DISK_FULL,
@@ -270,6 +272,10 @@ record ZoneMoveCopier(ZoneMove.MoveContext context) {
   }
 
   static Optional<Refused> refused(Refused.Kind kind, ZoneId zone, String reason) {
-    return Optional.of(Refusals.of(kind, zone, reason, ""));
+    return refused(kind, zone, reason, "");
+  }
+
+  static Optional<Refused> refused(Refused.Kind kind, ZoneId zone, String reason, String advice) {
+    return Optional.of(Refusals.of(kind, zone, reason, advice));
   }
 }

@@ -1,5 +1,7 @@
 package io.swarmdns.authority.timed;
 
+import io.swarmdns.authority.finding.FindingCode;
+import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.Refused.Kind;
 import io.swarmdns.proto.StoredTimedChange;
 import io.swarmdns.proto.TextProblem;
@@ -194,11 +196,18 @@ public record NewTimedChange(
   }
 
   private TimedChangeRefused occupied(TimedChange other) {
-    return refused(
-        Kind.INVALID,
-        "%s already has %s".formatted(other.rrsets().getFirst(), other),
+    var rrset = other.rrsets().getFirst();
+    var advice =
         "confirm or cancel that change first, for example with: swarmctl change cancel %s %s"
-            .formatted(ShellCommand.word(zone.id()), ShellCommand.word(other.id())));
+            .formatted(ShellCommand.word(zone.id()), ShellCommand.word(other.id()));
+    var problem =
+        TimedWarnings.about(zone, rrset, rrset + " already has " + other).setAdvice(advice);
+    return new TimedChangeRefused(
+        Refused.newBuilder()
+            .setKind(Kind.INVALID)
+            .setOrigin(zone.id().toString())
+            .addProblems(problem)
+            .build());
   }
 
   private void checkSize(TimedChange change) throws TimedChangeRefused {
@@ -240,7 +249,7 @@ public record NewTimedChange(
     if (displaced.isPresent()) {
       warnings.add(
           warning(
-              "ttl-not-lowered",
+              FindingCode.TTL_NOT_LOWERED,
               "some old answers come from %s, whose TTL of %d s this change cannot lower: caches can hold them until %s"
                   .formatted(
                       displaced.get(),
@@ -250,7 +259,7 @@ public record NewTimedChange(
     } else if (timing.hasLowerTtlSeconds() && lateMillis > 0) {
       warnings.add(
           warning(
-              "time-too-close",
+              FindingCode.TIME_TOO_CLOSE,
               "the time is too close for the lowered TTL to take effect: caches can hold old answers until "
                   + TimedChange.time(cachedUntilMillis()),
               "to avoid that, schedule the change after "
@@ -260,7 +269,7 @@ public record NewTimedChange(
         && !lowers(TimedRRset::after)) {
       warnings.add(
           warning(
-              "ttl-not-lowered",
+              FindingCode.TTL_NOT_LOWERED,
               "no TTL is lowered, because none of the affected records has a TTL above "
                   + timing.getLowerTtlSeconds(),
               ""));
@@ -269,7 +278,7 @@ public record NewTimedChange(
     if (timing.hasForSeconds() && newSeconds > timing.getForSeconds()) {
       warnings.add(
           warning(
-              "ttl-outlasts-period",
+              FindingCode.TTL_OUTLASTS_PERIOD,
               "caches can hold the temporary answers for %d s, which is longer than the period of %d s"
                   .formatted(newSeconds, timing.getForSeconds()),
               newSeconds == longestTtl(TimedRRset::after)
@@ -279,12 +288,7 @@ public record NewTimedChange(
     return warnings;
   }
 
-  private TextProblem warning(String code, String message, String advice) {
-    return TextProblem.newBuilder()
-        .setCode(code)
-        .setZone(zone.id().toString())
-        .setMessage(message)
-        .setAdvice(advice)
-        .build();
+  private TextProblem warning(FindingCode code, String message, String advice) {
+    return code.about(zone.id(), message).setAdvice(advice).build();
   }
 }

@@ -7,6 +7,7 @@ import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.steer.HealthCheck.Reach;
 import io.swarmdns.zone.store.AliasFamilies;
 import io.swarmdns.zone.store.DerivedData;
+import io.swarmdns.zone.store.EditError;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.OverlayRules;
 import io.swarmdns.zone.store.OwnerLookup;
@@ -74,12 +75,12 @@ public final class RecordConflicts {
   }
 
   /// Returns the first error. The version must be published, or belong to no store.
-  public Optional<String> first() {
+  public Optional<EditError> first() {
     return ofSources().or(this::ofRecords);
   }
 
   /// Returns the first conflict with a POOL, STEER, ALIAS or LUA record.
-  public Optional<String> ofSources() {
+  public Optional<EditError> ofSources() {
     var owners = new LinkedHashSet<>(changed.keySet());
     for (var change : changes) {
       if (change.type() == RrType.NS || change.type() == RrType.DNAME) {
@@ -94,7 +95,7 @@ public final class RecordConflicts {
           var source = new SourceRecord(owner, rrset.getKey(), rrset.getValue(), Reach.ANY);
           var conflict = SourceChecks.conflict(source, zone.origin(), this::result);
           if (conflict.isPresent()) {
-            return Optional.of(owner + ": " + conflict.get());
+            return Optional.of(EditError.at(owner, source.type(), conflict.get()));
           }
         }
       }
@@ -102,7 +103,7 @@ public final class RecordConflicts {
     return Optional.empty();
   }
 
-  private Optional<String> ofRecords() {
+  private Optional<EditError> ofRecords() {
     if (changes.isEmpty()) {
       return Optional.empty();
     }

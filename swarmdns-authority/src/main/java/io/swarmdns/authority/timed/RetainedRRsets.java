@@ -1,5 +1,6 @@
 package io.swarmdns.authority.timed;
 
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.guard.Dependencies;
 import io.swarmdns.authority.guard.RecordTarget;
 import io.swarmdns.proto.TextProblem;
@@ -125,12 +126,9 @@ final class RetainedRRsets {
     var message =
         "%s %s stays although the file omits it, because %s %s needs it until its timed change has ended"
             .formatted(target.owner(), type, user.owner(), RecordTypes.name(user.type()));
-    return TextProblem.newBuilder()
-        .setCode(TimedWarnings.CODE)
+    return FindingCode.TIMED_CHANGE
+        .about(target.owner(), target.type(), message)
         .setZone(current.id().toString())
-        .setOwner(target.owner().toString())
-        .setType(type)
-        .setMessage(message)
         .setAdvice("repeat the import after that")
         .build();
   }

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.timed;
 
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.proto.Refused;
-import io.swarmdns.proto.TextProblem;
 import io.swarmdns.zone.name.ZoneId;
 
 /// Thrown when a timed change cannot be created, confirmed or cancelled.
@@ -21,11 +21,7 @@ public final class TimedChangeRefused extends Exception {
         Refused.newBuilder()
             .setKind(kind)
             .setOrigin(zone.toString())
-            .addProblems(
-                TextProblem.newBuilder()
-                    .setCode(TimedWarnings.CODE)
-                    .setMessage(problem)
-                    .setAdvice(advice))
+            .addProblems(FindingCode.TIMED_CHANGE.about(zone, problem).setAdvice(advice))
             .build());
   }
 

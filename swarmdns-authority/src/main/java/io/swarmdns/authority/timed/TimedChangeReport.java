@@ -1,6 +1,7 @@
 package io.swarmdns.authority.timed;
 
 import io.swarmdns.authority.timed.TimedChange.Step;
+import io.swarmdns.proto.DiffEntry;
 import io.swarmdns.proto.TimedChangeInfo;
 import io.swarmdns.proto.TimedChangeInfo.State;
 import io.swarmdns.proto.TimetableEntry;
@@ -35,8 +36,8 @@ public record TimedChangeReport(ZoneId zone, TimedChange change) {
       info.addRrsetsBuilder()
           .setOwner(rrset.owner().toString())
           .setType(RecordTypes.name(rrset.type()));
-      info.addAllLines(lines('-', rrset, rrset.before()));
-      info.addAllLines(lines('+', rrset, rrset.after()));
+      addRecords(info, '-', rrset, rrset.before());
+      addRecords(info, '+', rrset, rrset.after());
     }
     return change.isStopped() ? info : info.addAllTimetable(timetable());
   }
@@ -52,15 +53,26 @@ public record TimedChangeReport(ZoneId zone, TimedChange change) {
     };
   }
 
-  private static List<String> lines(char sign, TimedRRset rrset, @Nullable RRsetData data) {
+  private static void addRecords(
+      TimedChangeInfo.Builder info, char sign, TimedRRset rrset, @Nullable RRsetData data) {
     if (data == null) {
-      return List.of();
+      return;
     }
-    var type = RecordTypes.name(rrset.type());
-    var start = "%c%s %d IN %s ".formatted(sign, rrset.owner(), data.ttlSeconds(), type);
-    return data.records().stream()
-        .map(record -> start + RdataText.of(rrset.type(), record))
-        .toList();
+    for (byte[] record : data.records()) {
+      var entry =
+          DiffEntry.newBuilder()
+              .setKind(DiffEntry.Kind.RECORD)
+              .setSign(String.valueOf(sign))
+              .setOwner(rrset.owner().toString())
+              .setType(RecordTypes.name(rrset.type()))
+              .setTtlSeconds(data.ttlSeconds())
+              .setData(RdataText.of(rrset.type(), record));
+      info.addEntries(entry)
+          .addLines(
+              "%c%s %d IN %s %s"
+                  .formatted(
+                      sign, rrset.owner(), data.ttlSeconds(), entry.getType(), entry.getData()));
+    }
   }
 
   private List<TimetableEntry> timetable() {

@@ -4,6 +4,7 @@ import io.swarmdns.proto.TextProblem;
 import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.store.EditError;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.UpdatedRRsets;
@@ -35,7 +36,7 @@ public final class TimedImport {
   private final Set<UpdatedRRsets.Key> unconfirmed = new HashSet<>();
 
   private final List<RRsetChange> changes;
-  private final Optional<String> conflict;
+  private final Optional<EditError> conflict;
 
   /// The meaning of the imported text.
   public enum Text {
@@ -186,7 +187,7 @@ public final class TimedImport {
 
   /// Returns the error if a POOL, STEER, ALIAS or LUA record cannot coexist with the data that
   /// stays.
-  public Optional<String> conflict() {
+  public Optional<EditError> conflict() {
     return conflict;
   }
 

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.timed;
 
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.NameHash;
@@ -10,7 +11,6 @@ import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.UpdatedRRsets;
 import io.swarmdns.zone.store.ZoneNotes;
 import io.swarmdns.zone.store.ZoneVersion;
-import io.swarmdns.zone.text.RecordTypes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -21,7 +21,6 @@ import java.util.Set;
 ///
 /// @param zone the version that includes the edit
 public record TimedWarnings(ZoneVersion zone, NameHash hasher) {
-  public static final String CODE = "timed-change";
 
   /// Returns the warnings about an edit's changes.
   ///
@@ -147,11 +146,8 @@ public record TimedWarnings(ZoneVersion zone, NameHash hasher) {
   }
 
   static TextProblem.Builder about(ZoneVersion zone, TimedRRset rrset, String message) {
-    return TextProblem.newBuilder()
-        .setCode(CODE)
-        .setZone(zone.id().toString())
-        .setOwner(rrset.owner().toString())
-        .setType(RecordTypes.name(rrset.type()))
-        .setMessage(message);
+    return FindingCode.TIMED_CHANGE
+        .about(rrset.owner(), rrset.type(), message)
+        .setZone(zone.id().toString());
   }
 }

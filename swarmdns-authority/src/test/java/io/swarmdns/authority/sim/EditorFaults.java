@@ -5,6 +5,7 @@ import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.raft.log.ForwardingLog;
 import io.swarmdns.raft.log.ReplicatedLog;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.store.EditError;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.ZoneStore;
@@ -137,19 +138,19 @@ final class EditorFaults {
   ZoneValidator validator(ZoneValidator validator) {
     return new ZoneValidator() {
       @Override
-      public List<String> errors(ZoneVersion version) {
+      public List<EditError> errors(ZoneVersion version) {
         at(Stage.VALIDATION);
         return validator.errors(version);
       }
 
       @Override
-      public List<String> errorsAt(ZoneVersion version, List<DomainName> edited) {
+      public List<EditError> errorsAt(ZoneVersion version, List<DomainName> edited) {
         at(Stage.VALIDATION);
         return validator.errorsAt(version, edited);
       }
 
       @Override
-      public List<String> unsignedBy(
+      public List<EditError> unsignedBy(
           ZoneVersion before, ZoneVersion after, List<RRsetChange> edited) {
         return validator.unsignedBy(before, after, edited);
       }

@@ -8,6 +8,7 @@ import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.Refusals;
 import io.swarmdns.authority.update.UpdateMessage;
 import io.swarmdns.authority.update.UpdateRefused;
 import io.swarmdns.peer.channel.GrpcError;
@@ -15,7 +16,6 @@ import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SubmitRequest;
-import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.UpdateFence;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.system.ExceptionText;
@@ -226,11 +226,11 @@ public record UpdateHandler(
             .committedAt(group.number(), committed.index());
       }
       case EditOutcome.Rejected(var refused) when needsRepetition(refused, fence) ->
-          new Result(Rcode.SERVFAIL, text(refused)).duringMove();
+          new Result(Rcode.SERVFAIL, Refusals.text(refused)).duringMove();
       case EditOutcome.Rejected(var refused) ->
           new Result(
               rcode(refused),
-              isPresignedZoneRefusal(refused, update, group) ? SIGNED : text(refused));
+              isPresignedZoneRefusal(refused, update, group) ? SIGNED : Refusals.text(refused));
       case EditOutcome.NotLeader _ ->
           new Result(Rcode.SERVFAIL, "the zone's placement group currently has no leader");
       case EditOutcome.Unknown(var reason) -> new Result(Rcode.SERVFAIL, reason);
@@ -295,11 +295,5 @@ public record UpdateHandler(
           Rcode.REFUSED;
       default -> Rcode.SERVFAIL;
     };
-  }
-
-  private static String text(Refused refused) {
-    return refused.getProblemsList().stream()
-        .map(TextProblem::getMessage)
-        .collect(Collectors.joining("; "));
   }
 }

@@ -242,9 +242,7 @@ public final class FollowedDirectory {
           return false;
         }
         builder.loaded(reading.records);
-        if (!stage.warning().isEmpty()) {
-          LOG.warn("{}: {}", file.path(), stage.warning());
-        }
+        stage.zoneWarnings().forEach(it -> LOG.warn("{}: {}", file.path(), it.getMessage()));
       }
       case EditOutcome.Rejected(var refused) -> {
         known.computeIfPresent(file.zone(), (_, zone) -> zone.asFailed());
@@ -338,8 +336,7 @@ public final class FollowedDirectory {
   }
 
   private static void fail(ZoneFileEntry file, Refused refused, LoadReportBuilder builder) {
-    var advice = refused.getProblemsCount() == 0 ? "" : refused.getProblems(0).getAdvice();
-    var problem = LoadReportBuilder.error(file.path().toString(), Refusals.text(refused), advice);
+    var problem = LoadReportBuilder.error(file.path().toString(), Refusals.text(refused), "");
     builder.problem(problem);
     builder.failed(file.zone(), problem);
   }

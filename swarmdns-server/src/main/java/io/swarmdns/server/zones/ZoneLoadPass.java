@@ -6,6 +6,7 @@ import io.swarmdns.zone.check.LoadedZone;
 import io.swarmdns.zone.check.ZoneFileLoader;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Commit;
+import io.swarmdns.zone.store.EditError;
 import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneChange;
@@ -262,11 +263,12 @@ final class ZoneLoadPass {
     known.put(zone.file.zone(), zone.known);
   }
 
-  private void onRejected(Pending zone, List<String> errors) {
+  private void onRejected(Pending zone, List<EditError> errors) {
     var file = zone.file;
     var causes =
         errors.stream()
-            .map(message -> LoadReportBuilder.error(file.path().toString(), message, ""))
+            .map(error ->
+                LoadReportBuilder.error(file.path().toString(), error.message(), error.advice()))
             .toList();
     causes.forEach(this::report);
     failed(file, causes.getFirst());

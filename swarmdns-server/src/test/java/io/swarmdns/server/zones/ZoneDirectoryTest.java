@@ -12,6 +12,7 @@ import io.swarmdns.zone.memory.Region;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.EditError;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneValidator;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -514,12 +515,14 @@ class ZoneDirectoryTest {
 
   private record RejectOneZone(DomainName refused) implements ZoneValidator {
     @Override
-    public List<String> errors(ZoneVersion version) {
-      return version.origin().equals(refused) ? List.of(refused + " is not wanted") : List.of();
+    public List<EditError> errors(ZoneVersion version) {
+      return version.origin().equals(refused)
+          ? List.of(EditError.ofZone(refused + " is not wanted"))
+          : List.of();
     }
 
     @Override
-    public List<String> errorsAt(ZoneVersion version, List<DomainName> edited) {
+    public List<EditError> errorsAt(ZoneVersion version, List<DomainName> edited) {
       return errors(version);
     }
   }

@@ -1,7 +1,9 @@
 package io.swarmdns.zone.check;
 
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.store.EditError;
 import io.swarmdns.zone.text.Problem.Severity;
+import io.swarmdns.zone.text.RdataText;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -23,10 +25,24 @@ public record Finding(
     int record,
     String message,
     String advice) {
+  /// Returns the RDATA of the affected record in presentation format, or an empty string.
+  public String rdata() {
+    if (data == null) {
+      return "";
+    }
+    byte[] bytes = new byte[data.remaining()];
+    data.duplicate().get(bytes);
+    return RdataText.of(type, bytes);
+  }
+
+  EditError toError() {
+    return EditError.at(owner, type, message).withAdvice(advice);
+  }
+
   /// Formats the finding as `owner: message (advice)`.
   @Override
   public String toString() {
-    return text() + (advice.isEmpty() ? "" : " (" + advice + ")");
+    return toError().toString();
   }
 
   /// Formats the finding as `owner: message`.

@@ -1,9 +1,10 @@
 package io.swarmdns.zone.check;
 
 import io.swarmdns.zone.name.DomainName;
-import io.swarmdns.zone.text.Problem.Severity;
+import io.swarmdns.zone.text.Problem;
 import io.swarmdns.zone.text.Problems;
 import io.swarmdns.zone.text.RecordSink;
+import io.swarmdns.zone.text.RecordTypes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -82,11 +83,10 @@ final class FindingLines implements RecordSink {
     for (var place : places) {
       var finding = place.finding;
       var where = place.line == 0 ? zoneFile : place.file;
-      if (finding.severity() == Severity.ERROR) {
-        problems.error(where, place.line, finding.text(), finding.advice());
-      } else {
-        problems.warning(where, place.line, finding.text(), finding.advice());
-      }
+      var type = finding.type() == 0 ? "" : RecordTypes.name(finding.type());
+      problems.add(
+          new Problem(finding.severity(), where, place.line, finding.message(), finding.advice())
+              .at(finding.owner().toString(), type));
     }
   }
 }

@@ -5,6 +5,7 @@ import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.Placeholders;
 import io.swarmdns.zone.store.Soa;
 import io.swarmdns.zone.store.ZoneBuilder;
+import io.swarmdns.zone.text.Problem;
 import io.swarmdns.zone.text.Problem.Severity;
 import io.swarmdns.zone.text.Problems;
 import io.swarmdns.zone.text.RecordSink;
@@ -72,7 +73,7 @@ final class LoadSink implements RecordSink {
     }
     builder.record(name, nameLength, rrType, ttl, rdata, rdataOffset, rdataLength, line);
     if (builder.problemCount() > builderProblems) {
-      reportNew(Severity.WARNING, DomainName.ofWire(name, 0, nameLength) + ": ");
+      reportNew(Severity.WARNING, DomainName.ofWire(name, 0, nameLength).toString());
     }
     if (rrType == type && ttl != ttlSeconds && rrType != RrType.RRSIG && !isNewOwner) {
       differentTtl(name, nameLength, ttl, line);
@@ -123,16 +124,13 @@ final class LoadSink implements RecordSink {
 
   /// Reports the problems that the zone builder has recorded since the last call.
   ///
-  /// @param about a prefix for the messages
-  private void reportNew(Severity severity, String about) {
+  /// @param owner the name of the affected record; can be empty
+  private void reportNew(Severity severity, String owner) {
     var all = builder.problems();
     for (var problem : all.subList(Math.min(builderProblems, all.size()), all.size())) {
-      var message = about + problem.message();
-      if (severity == Severity.ERROR) {
-        problems.error(file, problem.line(), message, problem.advice());
-      } else {
-        problems.warning(file, problem.line(), message, problem.advice());
-      }
+      var located =
+          new Problem(severity, file, problem.line(), problem.message(), problem.advice());
+      problems.add(owner.isEmpty() ? located : located.at(owner, ""));
     }
     builderProblems = builder.problemCount();
   }

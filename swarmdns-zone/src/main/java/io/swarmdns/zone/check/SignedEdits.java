@@ -4,12 +4,12 @@ import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.EditError;
 import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.RRset;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.ZoneVersion;
-import io.swarmdns.zone.text.RecordTypes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,16 +36,16 @@ public final class SignedEdits {
     node = new CheckedNode(after.origin());
   }
 
-  /// Returns an error message if the new version of a signed zone is unsigned, or has a changed SOA
-  /// record without a new signature. The caller must hold a lease on both versions.
-  public static Optional<String> soaError(ZoneVersion before, ZoneVersion after) {
+  /// Returns an error if the new version of a signed zone is unsigned, or has a changed SOA record
+  /// without a new signature. The caller must hold a lease on both versions.
+  public static Optional<EditError> soaError(ZoneVersion before, ZoneVersion after) {
     if (!after.isSigned()) {
       return Optional.of(
-          after.origin()
-              + ": the zone is signed externally, but the change contains no"
-              + " signatures, so validating resolvers would reject the whole zone ("
-              + advice(after.id())
-              + ")");
+          EditError.at(
+                  after.origin(),
+                  0,
+                  "the zone is signed externally, but the change contains no signatures, so validating resolvers would reject the whole zone")
+              .withAdvice(advice(after.id())));
     }
     var old = apex(before);
     var young = apex(after);
@@ -55,9 +55,11 @@ public final class SignedEdits {
     return isResigned(soa, signatures)
         ? Optional.empty()
         : Optional.of(
-            after.origin()
-                + ": the SOA record has changed but its signature has not, so validating resolvers"
-                + " would reject the zone (re-sign the zone file after the last change)");
+            EditError.at(
+                    after.origin(),
+                    RrType.SOA,
+                    "the SOA record has changed but its signature has not, so validating resolvers would reject the zone")
+                .withAdvice("re-sign the zone file after the last change"));
   }
 
   private static String advice(ZoneId zone) {
@@ -81,8 +83,8 @@ public final class SignedEdits {
   /// without getting a new signature.
   ///
   /// @param edited the changed RRsets, grouped by owner name
-  List<String> errors(List<RRsetChange> edited) {
-    var errors = new ArrayList<String>();
+  List<EditError> errors(List<RRsetChange> edited) {
+    var errors = new ArrayList<EditError>();
     for (int from = 0, to; from < edited.size() && errors.size() < ERRORS_MAX; from = to) {
       var owner = edited.get(from).owner();
       to = from + 1;
@@ -94,7 +96,7 @@ public final class SignedEdits {
     return errors;
   }
 
-  private void checkName(DomainName owner, List<RRsetChange> changes, List<String> errors) {
+  private void checkName(DomainName owner, List<RRsetChange> changes, List<EditError> errors) {
     long at = names.setName(owner.wire()) ? names.find(0) : 0;
     if (at == 0) {
       return; // the name was deleted, or owns only NSEC3 records
@@ -104,11 +106,11 @@ public final class SignedEdits {
       if (SignatureChecks.needsSignature(node, type)
           && (RRset.signatureCount(rrset) == 0 || !isResigned(type, changes))) {
         errors.add(
-            owner
-                + " "
-                + RecordTypes.name(type)
-                + ": the zone is signed externally, but this RRset has no matching signature"
-                + " (add its RRSIG record to the same change, after the records)");
+            EditError.ofRRset(
+                    owner,
+                    type,
+                    ": the zone is signed externally, but this RRset has no matching signature")
+                .withAdvice("add its RRSIG record to the same change, after the records"));
       }
     });
   }

@@ -4,6 +4,7 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ParsedName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.store.EditError;
 import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.OwnerNode;
@@ -159,7 +160,7 @@ public record ZoneChecks(NameHash hasher, WholeZones wholeZones) implements Zone
 
   /// Returns the zone's errors, without its warnings. Finding the errors requires no name lookups.
   @Override
-  public List<String> errors(ZoneVersion version) {
+  public List<EditError> errors(ZoneVersion version) {
     if (wholeZones == WholeZones.LOADED) {
       var updated = version.updated().all().stream().map(UpdatedRRsets.Key::owner).distinct();
       var atApex =
@@ -169,7 +170,7 @@ public record ZoneChecks(NameHash hasher, WholeZones wholeZones) implements Zone
       findErrorsAt(version, updated.toList(), findings);
       return Stream.concat(atApex.list().stream(), findings.list().stream())
           .filter(finding -> finding.severity() == Severity.ERROR)
-          .map(Finding::toString)
+          .map(Finding::toError)
           .toList();
     }
     var findings = new Findings();
@@ -179,17 +180,17 @@ public record ZoneChecks(NameHash hasher, WholeZones wholeZones) implements Zone
     for (long at = nodes.next(); at != 0 && !findings.full(); at = nodes.next()) {
       NodeChecks.errors(node.at(at), findings);
     }
-    return texts(findings);
+    return errorsOf(findings);
   }
 
   /// Returns the errors at the edited names and the apex. The other names need no check, because
   /// each error depends only on the records of a single name.
   @Override
-  public List<String> errorsAt(ZoneVersion version, List<DomainName> edited) {
+  public List<EditError> errorsAt(ZoneVersion version, List<DomainName> edited) {
     var findings = new Findings();
     ApexChecks.errors(new CheckedNode(version.origin()).at(version.apex()), findings);
     findErrorsAt(version, edited, findings);
-    return texts(findings);
+    return errorsOf(findings);
   }
 
   private void findErrorsAt(ZoneVersion version, List<DomainName> edited, Findings findings) {
@@ -204,12 +205,12 @@ public record ZoneChecks(NameHash hasher, WholeZones wholeZones) implements Zone
   }
 
   @Override
-  public List<String> errorsInNewRecords(ZoneVersion after, List<RRsetChange> changes) {
+  public List<EditError> errorsInNewRecords(ZoneVersion after, List<RRsetChange> changes) {
     var findings = new Findings();
     var transfers = new TransferChecks(after, new CheckedNode(after.origin()), findings);
     var lookup = new OwnerLookup(hasher);
     changes.forEach(change -> transfers.newRecords(change, lookup));
-    return texts(findings);
+    return errorsOf(findings);
   }
 
   /// Returns the warnings for the edited names.
@@ -247,14 +248,15 @@ public record ZoneChecks(NameHash hasher, WholeZones wholeZones) implements Zone
   }
 
   @Override
-  public List<String> unsignedBy(ZoneVersion before, ZoneVersion after, List<RRsetChange> edited) {
+  public List<EditError> unsignedBy(
+      ZoneVersion before, ZoneVersion after, List<RRsetChange> edited) {
     var soa = SignedEdits.soaError(before, after);
     return soa.isPresent()
         ? List.of(soa.get())
         : new SignedEdits(after, new NodeFinder(after, new ParsedName(hasher))).errors(edited);
   }
 
-  private static List<String> texts(Findings findings) {
-    return findings.list().stream().map(Finding::toString).toList();
+  private static List<EditError> errorsOf(Findings findings) {
+    return findings.list().stream().map(Finding::toError).toList();
   }
 }

@@ -51,10 +51,11 @@ record AutomaticPtrEdit(ZoneVersion base, List<EditOperation> operations) {
   private void check(ZoneDraft draft, DomainName owner) {
     if (!AutomaticPtrs.isAt(base, owner) && !AutomaticPtrs.hasRoom(draft.before(owner).keySet())) {
       throw new EditRefused(
-          owner + ": the name has a PTR or CNAME record that was entered by hand");
+          owner, RrType.PTR, "the name has a PTR or CNAME record that was entered by hand");
     }
     if (!base.isPrivate() && AutomaticPtrs.PRIVATE_NAMES.equals(draft.get(owner, MARK))) {
-      throw new EditRefused(owner + ": a public zone cannot have PTR records for private names");
+      throw new EditRefused(
+          owner, RrType.PTR, "a public zone cannot have PTR records for private names");
     }
   }
 }

@@ -15,7 +15,7 @@ public sealed interface Commit {
       return refusal.zone();
     }
 
-    public List<String> errors() {
+    public List<EditError> errors() {
       return refusal.errors();
     }
   }

@@ -101,17 +101,19 @@ public record Derivation(SourceRecord source, Map<Integer, RRsetData> rrsets) {
   }
 
   /// Returns the reason why the zone would reject this data, if there is one.
-  public Optional<String> conflict(ZoneVersion zone, OwnerLookup lookup) {
+  public Optional<EditError> conflict(ZoneVersion zone, OwnerLookup lookup) {
     return conflict(DerivedData.authored(zone, source.owner(), lookup).keySet());
   }
 
   /// @param types the types at the name that are not derived
-  Optional<String> conflict(Collection<Integer> types) {
+  Optional<EditError> conflict(Collection<Integer> types) {
     return rrsets.containsKey(RrType.CNAME) && !SourceChecks.allowsCname(types)
         ? Optional.of(
-            source.owner()
-                + ": the targets are host names, which are served as a CNAME record, but the name"
-                + " has other records (use targets with IP addresses, or another name)")
+            EditError.at(
+                    source.owner(),
+                    source.type(),
+                    "the targets are host names, which are served as a CNAME record, but the name has other records")
+                .withAdvice("use targets with IP addresses, or another name"))
         : Optional.empty();
   }
 

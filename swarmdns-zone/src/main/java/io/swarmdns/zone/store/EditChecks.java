@@ -5,7 +5,6 @@ import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Refusal.Kind;
 import io.swarmdns.zone.text.RecordTable;
-import io.swarmdns.zone.text.RecordTypes;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -34,7 +33,7 @@ final class EditChecks {
       var owner = edit.owner();
       var error = place(origin, owner, edit.type());
       if (error == null && !seen.add(new Key(owner, edit.type()))) {
-        error = text(owner, edit.type()) + " occurs more than once in the same change";
+        error = EditError.ofRRset(owner, edit.type(), " occurs more than once in the same change");
       }
       if (error == null) {
         error = data(owner, edit.type(), edit.ttlSeconds(), edit.records());
@@ -60,7 +59,7 @@ final class EditChecks {
     return null;
   }
 
-  private static @Nullable String operation(DomainName origin, EditOperation operation) {
+  private static @Nullable EditError operation(DomainName origin, EditOperation operation) {
     return switch (operation) {
       case EditOperation.SetRRset(var owner, int type, int ttl, var records) ->
           added(origin, owner, type, ttl, records);
@@ -74,11 +73,13 @@ final class EditChecks {
     };
   }
 
-  private static @Nullable String added(
+  private static @Nullable EditError added(
       DomainName origin, DomainName owner, int type, int ttlSeconds, List<byte[]> records) {
     var error = place(origin, owner, type);
     if (error == null && records.isEmpty()) {
-      error = text(owner, type) + ": no records given; to remove all records, delete the RRset";
+      error =
+          EditError.ofRRset(
+              owner, type, ": no records given; to remove all records, delete the RRset");
     }
     if (error == null && type == RrType.SOA) {
       error = soa(origin, owner, records);
@@ -99,20 +100,21 @@ final class EditChecks {
       var after = change.after();
       var error = place(origin, owner, type);
       if (error == null && !seen.add(new Key(owner, type))) {
-        error = text(owner, type) + " occurs more than once in the same change";
+        error = EditError.ofRRset(owner, type, " occurs more than once in the same change");
       }
       if (error == null && after != null) {
         error =
             after.records().isEmpty()
-                ? text(owner, type) + ": the new RRset has no records"
+                ? EditError.ofRRset(owner, type, ": the new RRset has no records")
                 : data(owner, type, after.ttlSeconds(), after.records());
       }
       if (error == null && type == RrType.SOA) {
         error = soa(origin, owner, after == null ? List.of() : after.records());
         if (error == null && after != null && Soa.serial(after) != serial) {
           error =
-              "the serial in the SOA record differs from the expected serial "
-                  + Integer.toUnsignedString(serial);
+              EditError.ofZone(
+                  "the serial in the SOA record differs from the expected serial "
+                      + Integer.toUnsignedString(serial));
         }
       }
       if (error != null) {
@@ -122,17 +124,19 @@ final class EditChecks {
     return null;
   }
 
-  private static @Nullable String place(DomainName origin, DomainName owner, int type) {
+  private static @Nullable EditError place(DomainName origin, DomainName owner, int type) {
     var error = inZone(origin, owner);
     int recordType = NoteKind.recordType(type);
     if (error == null && !isOfZones(recordType) && !RrType.isPseudo(recordType)) {
-      error = owner + ": records of type " + type + " cannot be stored in a zone";
+      error = EditError.at(owner, 0, "records of type " + type + " cannot be stored in a zone");
     }
     return error;
   }
 
-  private static @Nullable String inZone(DomainName origin, DomainName owner) {
-    return owner.isAtOrBelow(origin) ? null : owner + " is not in zone " + origin;
+  private static @Nullable EditError inZone(DomainName origin, DomainName owner) {
+    return owner.isAtOrBelow(origin)
+        ? null
+        : new EditError(owner, 0, owner + " is not in zone " + origin, "");
   }
 
   /// Returns whether records of this type can be stored in a zone.
@@ -143,20 +147,23 @@ final class EditChecks {
         && (type < META_FIRST || type > META_LAST);
   }
 
-  static @Nullable String data(DomainName owner, int type, int ttlSeconds, List<byte[]> records) {
+  static @Nullable EditError data(
+      DomainName owner, int type, int ttlSeconds, List<byte[]> records) {
     if (ttlSeconds < 0) {
-      return text(owner, type) + ": the TTL exceeds the maximum of 2147483647"; // RFC 2181 §8
+      return EditError.ofRRset(
+          owner, type, ": the TTL exceeds the maximum of 2147483647"); // RFC 2181 §8
     }
     return records.stream().allMatch(data -> RecordTable.form(type).fits(data, data.length))
         ? null
-        : text(owner, type) + ": the record data is malformed for this record type";
+        : EditError.ofRRset(owner, type, ": the record data is malformed for this record type");
   }
 
-  private static @Nullable String soa(DomainName origin, DomainName owner, List<byte[]> records) {
+  private static @Nullable EditError soa(
+      DomainName origin, DomainName owner, List<byte[]> records) {
     if (!owner.equals(origin)) {
-      return owner + ": an SOA record is allowed only at the zone apex";
+      return EditError.at(owner, RrType.SOA, "an SOA record is allowed only at the zone apex");
     }
-    return records.size() == 1 ? null : "a zone must have exactly one SOA record";
+    return records.size() == 1 ? null : EditError.ofZone("a zone must have exactly one SOA record");
   }
 
   /// Checks that the SOA serial increases (RFC 1982 §3.2), so that one serial never identifies two
@@ -173,10 +180,6 @@ final class EditChecks {
                 + Integer.toUnsignedString(serial)
                 + " is not greater than the current serial "
                 + Integer.toUnsignedString(base.serial()));
-  }
-
-  private static String text(DomainName owner, int type) {
-    return owner + " " + RecordTypes.name(type);
   }
 
   /// Rejects changes that delete the SOA record, or that modify it without increasing its serial.
@@ -201,9 +204,10 @@ final class EditChecks {
         return Refusal.of(
             Kind.INVALID,
             base.id(),
-            base.origin()
-                + ": cannot delete the last NS record at the zone apex;"
-                + " add another NS record in the same change");
+            EditError.at(
+                base.origin(),
+                RrType.NS,
+                "cannot delete the last NS record at the zone apex; add another NS record in the same change"));
       }
     }
     return null;

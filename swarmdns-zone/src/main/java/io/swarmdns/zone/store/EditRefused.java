@@ -1,13 +1,24 @@
 package io.swarmdns.zone.store;
 
-/// Thrown when an edit cannot be applied. The message gives the reason.
+import io.swarmdns.zone.name.DomainName;
+
+/// Thrown when an edit cannot be applied.
 final class EditRefused extends RuntimeException {
-  EditRefused(String message) {
-    super(message, null, false, false);
+  private static final long serialVersionUID = 1L;
+
+  final transient EditError error;
+
+  EditRefused(EditError error) {
+    super(error.toString(), null, false, false);
+    this.error = error;
   }
 
-  @Override
-  public String getMessage() {
-    return String.valueOf(super.getMessage());
+  EditRefused(String message) {
+    this(EditError.ofZone(message));
+  }
+
+  /// See [EditError#at].
+  EditRefused(DomainName owner, int type, String problem) {
+    this(EditError.at(owner, type, problem));
   }
 }

@@ -114,8 +114,9 @@ final class OverlayEdit {
     int type = type(operation);
     if (rules.isDnssec(owner, type)) {
       throw new EditRefused(
-          "%s: an overlay cannot override DNSSEC records; manage DNSSEC in its base zone %s"
-              .formatted(owner, base.id()));
+          owner,
+          type,
+          "an overlay cannot override DNSSEC records; manage DNSSEC in its base zone " + base.id());
     }
     if (type == AutomaticPtrs.SOURCES) {
       throw new EditRefused(

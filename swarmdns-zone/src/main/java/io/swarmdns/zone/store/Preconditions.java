@@ -3,7 +3,6 @@ package io.swarmdns.zone.store;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.Rcode;
 import io.swarmdns.zone.store.Refusal.Kind;
-import io.swarmdns.zone.text.RecordTypes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -41,51 +40,53 @@ record Preconditions(OwnerLookup lookup) {
     };
   }
 
-  private @Nullable String error(Precondition precondition, ZoneVersion version) {
+  private @Nullable EditError error(Precondition precondition, ZoneVersion version) {
     return switch (precondition) {
       case Precondition.SerialIs(var zone, int serial) ->
           version.serial() == serial
               ? null
-              : "zone "
-                  + zone.origin()
-                  + " has serial "
-                  + Integer.toUnsignedString(version.serial())
-                  + ", but serial "
-                  + Integer.toUnsignedString(serial)
-                  + " was expected";
+              : EditError.ofZone(
+                  "zone %s has serial %s, but serial %s was expected"
+                      .formatted(
+                          zone.origin(),
+                          Integer.toUnsignedString(version.serial()),
+                          Integer.toUnsignedString(serial)));
       case Precondition.ZoneExists _ -> null;
-      case Precondition.ZoneAbsent(var zone) -> "zone " + zone.origin() + " already exists";
+      case Precondition.ZoneAbsent(var zone) ->
+          EditError.ofZone("zone " + zone.origin() + " already exists");
       case Precondition.RRsetExists(var _, var owner, int type) ->
-          data(version, owner, type) != null ? null : text(owner, type) + " does not exist";
+          data(version, owner, type) != null
+              ? null
+              : EditError.ofRRset(owner, type, " does not exist");
       case Precondition.RRsetAbsent(var _, var owner, int type) ->
-          data(version, owner, type) == null ? null : text(owner, type) + " already exists";
+          data(version, owner, type) == null
+              ? null
+              : EditError.ofRRset(owner, type, " already exists");
       case Precondition.RRsetEquals equals -> equalsError(equals, version);
       case Precondition.NameExists(var _, var owner) ->
-          isInUse(version, owner) ? null : owner + " does not exist";
+          isInUse(version, owner) ? null : new EditError(owner, 0, owner + " does not exist", "");
       case Precondition.NameAbsent(var _, var owner) ->
-          isInUse(version, owner) ? owner + " already exists" : null;
+          isInUse(version, owner) ? new EditError(owner, 0, owner + " already exists", "") : null;
     };
   }
 
-  private @Nullable String equalsError(Precondition.RRsetEquals wanted, ZoneVersion version) {
-    var text = text(wanted.owner(), wanted.type());
+  private @Nullable EditError equalsError(Precondition.RRsetEquals wanted, ZoneVersion version) {
     var data = data(version, wanted.owner(), wanted.type());
     if (data == null) {
-      return text + " does not exist";
+      return EditError.ofRRset(wanted.owner(), wanted.type(), " does not exist");
     }
     var records = RRsetData.of(wanted.type(), data.ttlSeconds(), wanted.records());
     if (!data.isSame(wanted.type(), records)) {
-      return text + " does not have the expected records";
+      return EditError.ofRRset(
+          wanted.owner(), wanted.type(), " does not have the expected records");
     }
     return wanted.ttlSeconds() == Precondition.RRsetEquals.ANY_TTL
             || wanted.ttlSeconds() == data.ttlSeconds()
         ? null
-        : text
-            + " has TTL "
-            + data.ttlSeconds()
-            + ", but TTL "
-            + wanted.ttlSeconds()
-            + " was expected";
+        : EditError.ofRRset(
+            wanted.owner(),
+            wanted.type(),
+            " has TTL " + data.ttlSeconds() + ", but TTL " + wanted.ttlSeconds() + " was expected");
   }
 
   private @Nullable RRsetData data(ZoneVersion version, DomainName owner, int type) {
@@ -99,9 +100,5 @@ record Preconditions(OwnerLookup lookup) {
     }
     long node = lookup.find(version, owner);
     return node != 0 && OwnerNode.rrsetCount(node) > 0;
-  }
-
-  private static String text(DomainName owner, int type) {
-    return owner + " " + RecordTypes.name(type);
   }
 }

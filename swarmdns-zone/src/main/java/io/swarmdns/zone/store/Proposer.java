@@ -79,7 +79,7 @@ final class Proposer {
       try {
         refusal = seen.add(change.zone()) ? step(change, steps) : duplicateZone(change.zone());
       } catch (EditRefused e) {
-        refusal = Refusal.of(Kind.INVALID, change.zone(), e.getMessage());
+        refusal = Refusal.of(Kind.INVALID, change.zone(), e.error);
       }
       if (refusal != null) {
         return refusal;
@@ -232,13 +232,17 @@ final class Proposer {
         return Refusal.of(
             Kind.BUSY,
             base.id(),
-            "the whole zone is about to be signed again; retry the change shortly");
+            EditError.ofZone("the whole zone is about to be signed again")
+                .withAdvice("retry the change shortly"));
       }
       signing = Optional.empty();
     }
     if (base.isOverlay() && base.isSigned() && signing.isEmpty()) {
       return Refusal.of(
-          Kind.BUSY, base.id(), "the overlay is about to be unsigned; retry the change shortly");
+          Kind.BUSY,
+          base.id(),
+          EditError.ofZone("the overlay is about to be unsigned")
+              .withAdvice("retry the change shortly"));
     }
     var draft = draft(base);
     var overlay = overlays.begin(base, draft, edit);
@@ -334,7 +338,10 @@ final class Proposer {
     var refusal = make(base, draft.changes(), steps);
     return refusal == null && isWhole
         ? ResultChecks.invalid(
-            base.id(), signer.get().problems(Objects.requireNonNull(steps.getLast().next())))
+            base.id(),
+            signer.get().problems(Objects.requireNonNull(steps.getLast().next())).stream()
+                .map(EditError::ofZone)
+                .toList())
         : refusal;
   }
 
@@ -347,7 +354,7 @@ final class Proposer {
     try {
       next = edited(base, changes);
     } catch (EditRefused e) {
-      return Refusal.of(Kind.INVALID, base.id(), e.getMessage());
+      return Refusal.of(Kind.INVALID, base.id(), e.error);
     }
     steps.add(ZoneStep.edit(base, changes, next));
     return null;

@@ -7,9 +7,9 @@ import java.util.List;
 /// the same changes for the same reason.
 ///
 /// @param zone the first zone whose change was rejected
-/// @param errors messages that describe each problem, its location and how to fix it
 /// @param rcode the RFC 2136 §2.2 response code for a failed prerequisite, otherwise 0
-public record Refusal(Kind kind, ZoneId zone, List<String> errors, int rcode) implements Proposed {
+public record Refusal(Kind kind, ZoneId zone, List<EditError> errors, int rcode)
+    implements Proposed {
   /// The category of the rejection.
   public enum Kind {
     /// The zone does not exist.
@@ -36,11 +36,15 @@ public record Refusal(Kind kind, ZoneId zone, List<String> errors, int rcode) im
     errors = List.copyOf(errors);
   }
 
-  public Refusal(Kind kind, ZoneId zone, List<String> errors) {
+  public Refusal(Kind kind, ZoneId zone, List<EditError> errors) {
     this(kind, zone, errors, 0);
   }
 
   static Refusal of(Kind kind, ZoneId zone, String error) {
+    return of(kind, zone, EditError.ofZone(error));
+  }
+
+  static Refusal of(Kind kind, ZoneId zone, EditError error) {
     return new Refusal(kind, zone, List.of(error));
   }
 }

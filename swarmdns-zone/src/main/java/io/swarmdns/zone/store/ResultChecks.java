@@ -69,7 +69,7 @@ record ResultChecks(ZoneValidator validator, @Nullable ZoneVersion base, ZoneVer
 
   /// Rejects the errors that a check finds only after the change. A zone that was once a secondary
   /// zone can have errors, and they must not block other changes.
-  private @Nullable Refusal newErrors(Function<ZoneVersion, List<String>> check) {
+  private @Nullable Refusal newErrors(Function<ZoneVersion, List<EditError>> check) {
     var errors = new ArrayList<>(check.apply(next));
     if (base != null && !errors.isEmpty()) {
       errors.removeAll(check.apply(base));
@@ -77,7 +77,7 @@ record ResultChecks(ZoneValidator validator, @Nullable ZoneVersion base, ZoneVer
     return invalid(next.id(), errors);
   }
 
-  static @Nullable Refusal invalid(ZoneId zone, List<String> errors) {
+  static @Nullable Refusal invalid(ZoneId zone, List<EditError> errors) {
     return errors.isEmpty() ? null : new Refusal(Refusal.Kind.INVALID, zone, errors);
   }
 }

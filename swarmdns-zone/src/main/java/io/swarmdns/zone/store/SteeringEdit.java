@@ -55,7 +55,7 @@ record SteeringEdit(ZoneVersion base, ZoneDraft draft, ZoneChange edit) {
   void rejectInExternallySignedZone() {
     for (var owner : owners()) {
       if (source(owner).isPresent() && !source(owner).equals(formerSource(owner))) {
-        throw new EditRefused(owner + ": " + SourceRecord.SIGNED_EXTERNALLY);
+        throw new EditRefused(owner, source(owner).get().type(), SourceRecord.SIGNED_EXTERNALLY);
       }
     }
   }
@@ -109,8 +109,10 @@ record SteeringEdit(ZoneVersion base, ZoneDraft draft, ZoneChange edit) {
             };
     if (source != null && changesDerived) {
       throw new EditRefused(
-          "%s: an UPDATE cannot change records that are derived from the name's %s record"
-              .formatted(source.owner(), RecordTypes.name(source.type())));
+          source.owner(),
+          source.type(),
+          "an UPDATE cannot change records that are derived from the name's %s record"
+              .formatted(RecordTypes.name(source.type())));
     }
   }
 
@@ -136,7 +138,7 @@ record SteeringEdit(ZoneVersion base, ZoneDraft draft, ZoneChange edit) {
     var source = source(owner);
     if (source.isPresent()) {
       if (!source.equals(formerSource(owner))) {
-        require(owner, SourceChecks.contentError(source.get()));
+        require(source.get(), SourceChecks.contentError(source.get()));
       }
       checkConflicts(source.get());
     }
@@ -152,22 +154,22 @@ record SteeringEdit(ZoneVersion base, ZoneDraft draft, ZoneChange edit) {
   }
 
   private void checkConflicts(SourceRecord source) {
-    require(source.owner(), SourceChecks.conflict(source, draft.origin(), draft::after));
+    require(source, SourceChecks.conflict(source, draft.origin(), draft::after));
   }
 
   /// Checks only the names above a source record. Its own name may still show derived records.
   private void checkOcclusion(SourceRecord source) {
     require(
-        source.owner(),
+        source,
         SourceChecks.conflict(
             source,
             draft.origin(),
             name -> name.equals(source.owner()) ? Map.of() : draft.after(name)));
   }
 
-  private static void require(DomainName owner, Optional<String> error) {
+  private static void require(SourceRecord source, Optional<String> error) {
     if (error.isPresent()) {
-      throw new EditRefused(owner + ": " + error.get());
+      throw new EditRefused(source.owner(), source.type(), error.get());
     }
   }
 
@@ -209,7 +211,7 @@ record SteeringEdit(ZoneVersion base, ZoneDraft draft, ZoneChange edit) {
     try {
       derivation = operation.deriver().apply(source).orElse(null);
     } catch (IllegalArgumentException e) {
-      throw new EditRefused(owner + ": " + e.getMessage());
+      throw new EditRefused(owner, source.type(), String.valueOf(e.getMessage()));
     }
     if (derivation == null) {
       return;

@@ -121,13 +121,15 @@ public final class UnsignedZonemd {
   }
 
   /// Returns an error if a client has added a ZONEMD record that the resulting zone cannot keep.
-  static List<String> additionErrors(ZoneVersion after, List<RRsetChange> requested) {
+  static List<EditError> additionErrors(ZoneVersion after, List<RRsetChange> requested) {
     var change = atApex(after.origin(), RrType.ZONEMD, requested);
     if (change == null) {
       return List.of();
     }
     return obstacle(after, change.addedRecords(), stored(after))
-        .map(reason -> after.origin() + ": cannot add the ZONEMD record, because " + reason)
+        .map(reason ->
+            EditError.at(
+                after.origin(), RrType.ZONEMD, "cannot add the ZONEMD record, because " + reason))
         .stream()
         .toList();
   }

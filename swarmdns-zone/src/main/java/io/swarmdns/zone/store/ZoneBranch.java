@@ -88,7 +88,7 @@ public final class ZoneBranch {
                     change.owner(), change.type(), data.ttlSeconds(), data.records());
         var refusal = EditChecks.operations(zone, List.of(operation));
         if (refusal != null) {
-          throw new IllegalArgumentException(refusal.errors().getFirst());
+          throw new IllegalArgumentException(refusal.errors().getFirst().toString());
         }
       }
     }

@@ -198,8 +198,9 @@ final class ZoneEditor {
     int size = writer.finish();
     if (writer.oversizedType() != 0) {
       throw new EditRefused(
-          owner
-              + ": the "
+          owner,
+          writer.oversizedType(),
+          "the "
               + RecordTypes.name(writer.oversizedType())
               + " RRset does not fit into a DNS message, or the name has more than 255 record types");
     }

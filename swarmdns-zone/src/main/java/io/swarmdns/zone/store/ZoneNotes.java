@@ -80,10 +80,11 @@ public record ZoneNotes(TreePMap<DomainName, TreePMap<Integer, RRsetData>> byOwn
       if (NoteKind.isNote(change.type())) {
         if (size(change.after()) > NoteKind.bytesMax(change.type())) {
           throw new EditRefused(
-              change.owner()
-                  + (NoteKind.isSteering(change.type())
-                      ? ": the steering data of the name is too large; use fewer targets"
-                      : ": the comments or disabled records of an RRset exceed the limit of 64 kB"));
+              change.owner(),
+              NoteKind.recordType(change.type()),
+              NoteKind.isSteering(change.type())
+                  ? "the steering data of the name is too large; use fewer targets"
+                  : "the comments or disabled records of an RRset exceed the limit of 64 kB");
         }
         now = now.with(change.owner(), change.type(), change.after());
       }

@@ -6,12 +6,12 @@ import java.util.List;
 /// Decides whether a zone version may be served.
 public interface ZoneValidator {
   /// Returns the errors that prevent this version from being served, or an empty list if it is
-  /// valid. Each message describes the problem, its location and how to fix it.
-  List<String> errors(ZoneVersion version);
+  /// valid.
+  List<EditError> errors(ZoneVersion version);
 
   /// Like [#errors], for a version that differs from a valid one only at the `edited` names. Checks
   /// only these names and the names related to them, not the whole zone.
-  List<String> errorsAt(ZoneVersion version, List<DomainName> edited);
+  List<EditError> errorsAt(ZoneVersion version, List<DomainName> edited);
 
   /// Checks that an edit or replacement of a signed zone does not break DNSSEC validation. Returns
   /// errors for RRsets that have no signature, or that changed without getting a new signature.
@@ -19,14 +19,15 @@ public interface ZoneValidator {
   /// @param before the signed version before the change
   /// @param edited the changed RRsets, grouped by name; an empty list means that the whole zone was
   ///   replaced, and then only the apex is checked
-  default List<String> unsignedBy(ZoneVersion before, ZoneVersion after, List<RRsetChange> edited) {
+  default List<EditError> unsignedBy(
+      ZoneVersion before, ZoneVersion after, List<RRsetChange> edited) {
     return List.of();
   }
 
   /// Returns errors for the records that the changes add, if secondary servers would reject them.
   ///
   /// @param after the version that includes the changes
-  default List<String> errorsInNewRecords(ZoneVersion after, List<RRsetChange> changes) {
+  default List<EditError> errorsInNewRecords(ZoneVersion after, List<RRsetChange> changes) {
     return List.of();
   }
 
@@ -34,12 +35,12 @@ public interface ZoneValidator {
   ZoneValidator NONE =
       new ZoneValidator() {
         @Override
-        public List<String> errors(ZoneVersion version) {
+        public List<EditError> errors(ZoneVersion version) {
           return List.of();
         }
 
         @Override
-        public List<String> errorsAt(ZoneVersion version, List<DomainName> edited) {
+        public List<EditError> errorsAt(ZoneVersion version, List<DomainName> edited) {
           return List.of();
         }
       };

@@ -60,11 +60,8 @@ public final class MergedRRsets {
     if (seen.add(key + " " + data)) {
       rrset.records.add(data);
     } else {
-      problems.warning(
-          file,
-          line,
-          "%s: duplicate record %s %s is served only once".formatted(owner, type, data),
-          "");
+      var message = "duplicate record %s %s is served only once".formatted(type, data);
+      problems.add(new Problem(Problem.Severity.WARNING, file, line, message, "").at(owner, type));
     }
     if (ttlSeconds == ZoneExportReader.NO_TTL) {
       return;

@@ -42,33 +42,34 @@ public final class Problems {
 
   /// Adds an error, which causes the zone to be rejected.
   public void error(String file, int line, String message, String advice) {
-    if (errors++ < eachMax) {
-      list.add(new Problem(Severity.ERROR, file, line, message, advice));
-    }
+    add(new Problem(Severity.ERROR, file, line, message, advice));
   }
 
   /// Adds a warning, which does not prevent the zone from being served.
   public void warning(String file, int line, String message, String advice) {
-    if (warnings++ < eachMax) {
-      list.add(new Problem(Severity.WARNING, file, line, message, advice));
+    add(new Problem(Severity.WARNING, file, line, message, advice));
+  }
+
+  public void add(Problem problem) {
+    int earlier = problem.severity() == Severity.ERROR ? errors++ : warnings++;
+    if (earlier < eachMax) {
+      list.add(problem);
     }
   }
 
   /// Warns that the records of an RRset have different TTLs (RFC 2181 §5.2).
   public void warnOfDifferentTtl(
       String file, int line, String owner, String type, int ttlSeconds, int earlierSeconds) {
-    warning(
-        file,
-        line,
-        owner
-            + ": TTL "
+    var message =
+        "TTL "
             + ttlSeconds
             + " differs from TTL "
             + earlierSeconds
             + " of the previous "
             + type
-            + " record; the smallest TTL is used for the whole RRset",
-        "give all records with the same name and type the same TTL");
+            + " record; the smallest TTL is used for the whole RRset";
+    var advice = "give all records with the same name and type the same TTL";
+    add(new Problem(Severity.WARNING, file, line, message, advice).at(owner, type));
   }
 
   /// Returns whether the zone must be rejected because it has at least one error.

@@ -8,6 +8,7 @@ import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Commit;
+import io.swarmdns.zone.store.EditError;
 import io.swarmdns.zone.store.RRsetEdit;
 import io.swarmdns.zone.store.Refusal;
 import io.swarmdns.zone.store.ZoneChange;
@@ -465,9 +466,11 @@ class ZoneChecksTest {
     assertEquals(
         refused(
             origin,
-            List.of(
-                "a.example.: a CNAME record cannot coexist with other records at the same name:"
-                    + " A (remove either the CNAME or the other records; see RFC 1034 §3.6.2)")),
+            EditError.at(
+                    name,
+                    RrType.CNAME,
+                    "a CNAME record cannot coexist with other records at the same name: A")
+                .withAdvice("remove either the CNAME or the other records; see RFC 1034 §3.6.2")),
         store.commit(List.of(new ZoneChange.Edit(ZoneId.of(origin), List.of(address)))));
     var withoutCname = List.of(address, RRsetEdit.delete(name, RrType.CNAME));
     assertEquals(
@@ -477,13 +480,13 @@ class ZoneChecksTest {
     assertEquals(
         refused(
             origin,
-            List.of(
-                "example.: the zone has no NS records at its apex (add an NS record"
-                    + " for each name server of the zone (RFC 1035 §5.2); an import can also use the name servers of swarmctl zone defaults --ns NAME)")),
+            EditError.at(origin, 0, "the zone has no NS records at its apex")
+                .withAdvice(
+                    "add an NS record for each name server of the zone (RFC 1035 §5.2); an import can also use the name servers of swarmctl zone defaults --ns NAME")),
         store.commit(List.of(new ZoneChange.Edit(ZoneId.of(origin), withoutNs))));
   }
 
-  private static Commit refused(DomainName origin, List<String> errors) {
-    return new Commit.Refused(new Refusal(Refusal.Kind.INVALID, ZoneId.of(origin), errors));
+  private static Commit refused(DomainName origin, EditError error) {
+    return new Commit.Refused(new Refusal(Refusal.Kind.INVALID, ZoneId.of(origin), List.of(error)));
   }
 }

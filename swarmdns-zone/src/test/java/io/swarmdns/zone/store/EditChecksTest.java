@@ -139,6 +139,6 @@ class EditChecksTest {
     long bytes = Region.bytesInUse();
     var refused = assertInstanceOf(Commit.Refused.class, commit(edits));
     assertEquals(bytes, Region.bytesInUse());
-    return refused.errors().getFirst();
+    return refused.errors().getFirst().message();
   }
 }

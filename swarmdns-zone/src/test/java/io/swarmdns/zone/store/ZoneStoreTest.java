@@ -24,16 +24,16 @@ class ZoneStoreTest {
   /// the name `worse`.
   private static final class RejectingValidator implements ZoneValidator {
     @Override
-    public List<String> errors(ZoneVersion version) {
+    public List<EditError> errors(ZoneVersion version) {
       String content = TestZones.dump(version);
       if (content.contains("\nworse.")) {
         throw new IllegalStateException("validator failed");
       }
-      return content.contains("\nbad.") ? List.of("bad") : List.of();
+      return content.contains("\nbad.") ? List.of(EditError.ofZone("bad")) : List.of();
     }
 
     @Override
-    public List<String> errorsAt(ZoneVersion version, List<DomainName> edited) {
+    public List<EditError> errorsAt(ZoneVersion version, List<DomainName> edited) {
       return errors(version);
     }
   }
@@ -55,7 +55,8 @@ class ZoneStoreTest {
     store.commit(List.of(replace(ONE, "a")));
     var refused = store.commit(List.of(edit(ONE, "b"), replace(TWO, "bad"), replace(three(), "a")));
     assertEquals(
-        new Commit.Refused(new Refusal(Refusal.Kind.INVALID, ZoneId.of(TWO), List.of("bad"))),
+        new Commit.Refused(
+            new Refusal(Refusal.Kind.INVALID, ZoneId.of(TWO), List.of(EditError.ofZone("bad")))),
         refused);
     assertEquals(1, serial(ONE));
     assertEquals(1, store.current().size());
@@ -175,7 +176,8 @@ class ZoneStoreTest {
   }
 
   private static Commit invalid() {
-    return new Commit.Refused(new Refusal(Refusal.Kind.INVALID, ZoneId.of(ONE), List.of("bad")));
+    return new Commit.Refused(
+        new Refusal(Refusal.Kind.INVALID, ZoneId.of(ONE), List.of(EditError.ofZone("bad"))));
   }
 
   private ZoneChange replace(DomainName origin, String... names) {

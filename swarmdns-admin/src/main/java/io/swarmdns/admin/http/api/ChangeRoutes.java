@@ -9,7 +9,7 @@ import io.swarmdns.admin.http.ApiEditSubmitter;
 import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.ApiNames;
 import io.swarmdns.admin.http.Route;
-import io.swarmdns.admin.rpc.Diagnostics;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.proto.ChangeResult;
 import io.swarmdns.proto.Changeset;
@@ -162,12 +162,11 @@ public final class ChangeRoutes {
                 if (piece.hasRefused() && hasDifference) {
                   throw SettingsWriter.failure(piece.getRefused());
                 }
-                warnings.addAll(piece.getSummary().getWarningsList());
+                warnings.addAll(piece.getSummary().getDiagnosticsList());
               });
         } catch (StatusRuntimeException e) {
           warnings.add(
-              Diagnostics.remark(
-                  "not-checked",
+              FindingCode.NOT_CHECKED.remark(
                   "the change is committed, but was not checked for mistakes: "
                       + e.getStatus().getDescription()));
           break;

@@ -5,8 +5,8 @@ import io.grpc.ClientInterceptor;
 import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.ApiEditSubmitter;
 import io.swarmdns.admin.http.ApiException;
-import io.swarmdns.admin.rpc.Diagnostics;
 import io.swarmdns.admin.zone.imports.ImportFile;
+import io.swarmdns.authority.finding.FindingMessages;
 import io.swarmdns.convert.Conversion;
 import io.swarmdns.convert.ImportSource;
 import io.swarmdns.convert.SourceLines;
@@ -252,8 +252,10 @@ record ImportAction(ApiCall call, List<String> overrides) {
   }
 
   private Stream<TextProblem> warnings(Conversion<?> conversion, ImportedSteering steering) {
-    return Stream.concat(conversion.warnings().stream(), steering.warnings())
-        .map(each -> Diagnostics.completed(each, "record", call.zone().toString()));
+    return FindingMessages.inZone(
+        call.zone().toString(),
+        Stream.concat(conversion.warnings().stream(), steering.warnings()).toList())
+        .stream();
   }
 
   private static ChangeResult withWarnings(ChangeResult result, Stream<TextProblem> earlier) {

@@ -8,6 +8,7 @@ import io.swarmdns.proto.Committed;
 import io.swarmdns.proto.NotedRRset;
 import io.swarmdns.proto.RRsetPatch;
 import io.swarmdns.proto.RRsetPatch.Records;
+import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZonePlan;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
@@ -90,9 +91,10 @@ final class PatchSubmitter {
   /// Throws PowerDNS' error if the edit was rejected because of conflicting records.
   private void explain(ApiException rejection) {
     if (rejection.status() == 412 || rejection.status() == 422) {
-      var words = List.of(String.valueOf(rejection.getMessage()).split(":?\\s+"));
+      var owners =
+          rejection.problems().stream().map(TextProblem::getOwner).collect(Collectors.toSet());
       byOwner.keySet().stream()
-          .filter(owner -> words.contains(owner.toString()))
+          .filter(owner -> owners.contains(owner.toString()))
           .forEach(owner -> read(owner).checkConflicts(zone.origin()));
     }
   }

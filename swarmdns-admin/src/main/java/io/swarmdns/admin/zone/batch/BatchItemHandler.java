@@ -148,7 +148,7 @@ public record BatchItemHandler(
             "",
             tracker);
     var outcome = handlers.imports().run(job);
-    handlers.edits().warningsAfter(outcome, job.header()).forEach(tracker::addWarning);
+    tracker.addZoneWarnings(handlers.edits().warningsAfter(outcome, job.header()));
     return BufferedResponses.collect(responses -> {
       if (tracker.hasWarnings()) {
         responses.send(EditReplies.of(tracker.message()));

@@ -1,16 +1,20 @@
 package io.swarmdns.admin.zone.edit;
 
 import io.grpc.Context;
+import io.swarmdns.admin.finding.change.AliasWarnings;
+import io.swarmdns.admin.finding.change.ChangeWarnings;
+import io.swarmdns.admin.finding.change.CommitWarnings;
+import io.swarmdns.admin.finding.change.DelegationWarnings;
+import io.swarmdns.admin.finding.change.WholeZoneWarnings;
 import io.swarmdns.admin.lookup.NameLookups;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.CallExecutor;
-import io.swarmdns.admin.rpc.Diagnostics;
 import io.swarmdns.admin.rpc.HistoryAccess;
 import io.swarmdns.admin.rpc.ZoneNotFound;
 import io.swarmdns.authority.edit.EditOutcome;
-import io.swarmdns.authority.problem.Problem;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.submit.ZoneNameRegistry;
@@ -59,13 +63,7 @@ public record EditHandler(
     }
     var submission = submission(actor, request).build();
     if (names.needsReservation(submission)
-        || zones(request.getChangeset(), EditHandler::isWholeZone)
-            .anyMatch(zone ->
-                new ViewWarnings(context).concerns(zone)
-                    || context.parents().missingDelegation(zone).isPresent())
-        || zones(request.getChangeset(), ZoneEdit::getRemove)
-            .anyMatch(zone -> !zone.isInDefaultView())
-        || !privacyWarnings(request.getChangeset()).isEmpty()) {
+        || wholeZoneWarnings().concerns(request.getChangeset())) {
       calls.run(responses, () -> submit(submission, request, responses));
       return;
     }
@@ -115,15 +113,6 @@ public record EditHandler(
             HistoryAccess.ofCaller(context.clusterSettings()).rejection(group.state(), changeset));
   }
 
-  private static boolean isWholeZone(ZoneEdit edit) {
-    return edit.hasCreate() || edit.hasOverlay() || edit.hasReplace();
-  }
-
-  private List<String> privacyWarnings(Changeset changeset) {
-    var warning = new PrivateHistoryWarning(group.state(), context.clusterSettings());
-    return changeset.getZonesList().stream().flatMap(edit -> warning.of(edit).stream()).toList();
-  }
-
   private static Stream<ZoneId> zones(Changeset changeset, Predicate<ZoneEdit> isWanted) {
     return changeset.getZonesList().stream()
         .filter(isWanted)
@@ -135,53 +124,34 @@ public record EditHandler(
       throws InterruptedException {
     var warnings = new ArrayList<>(warningsBefore(submission));
     var outcome = names.submit(submission);
-    for (var zone : zones(request.getChangeset(), EditHandler::isWholeZone).toList()) {
+    for (var zone : zones(request.getChangeset(), WholeZoneWarnings::isWholeZone).toList()) {
       warnings.addAll(
-          warningsAfter(outcome, zone, DelegationWarnings.remaining(request.getChangeset(), zone)));
+          wholeZoneWarnings()
+              .after(outcome, zone, DelegationWarnings.remaining(request.getChangeset(), zone)));
     }
-    var warning = String.join("; ", warnings);
-    if (outcome instanceof EditOutcome.Committed && !warning.isEmpty()) {
-      responses.send(EditReplies.of(ImportProgress.newBuilder().setWarning(warning).build()));
+    if (outcome instanceof EditOutcome.Committed && !warnings.isEmpty()) {
+      responses.send(
+          EditReplies.of(ImportProgress.newBuilder().addAllDiagnostics(warnings).build()));
     }
     sendOutcome(outcome, request, responses);
   }
 
   /// Returns the warnings that depend on the state before an edit.
-  List<String> warningsBefore(SubmitRequest submission) {
-    var warnings = new ArrayList<>(names.warnings(submission));
-    warnings.addAll(privacyWarnings(submission.getChangeset()));
-    zones(submission.getChangeset(), ZoneEdit::getRemove)
-        .forEach(zone -> {
-          warnings.addAll(new ViewWarnings(context).ofDeleting(zone));
-          warnings.addAll(DelegationWarnings.ofDeleting(context.clusterSettings(), zone));
-        });
+  List<TextProblem> warningsBefore(SubmitRequest submission) {
+    var warnings = new ArrayList<>(FindingCode.ZONE.ofEach(names.warnings(submission)));
+    warnings.addAll(wholeZoneWarnings().before(submission.getChangeset()));
     return warnings;
   }
 
   /// Returns the warnings about a zone that was just created or imported. Blocks.
-  public List<String> warningsAfter(EditOutcome outcome, ImportHeader header)
+  public List<TextProblem> warningsAfter(EditOutcome outcome, ImportHeader header)
       throws InterruptedException {
-    return warningsAfter(
-        outcome, Arguments.zone(header), DelegationWarnings.remaining(header, context));
+    return wholeZoneWarnings()
+        .after(outcome, Arguments.zone(header), DelegationWarnings.remaining(header, context));
   }
 
-  private List<String> warningsAfter(EditOutcome outcome, ZoneId zone, Predicate<Problem> remains)
-      throws InterruptedException {
-    var warnings = new ArrayList<String>();
-    if (outcome instanceof EditOutcome.Committed committed && committed.zones().isEmpty()) {
-      warnings.addAll(new ViewWarnings(context).ofUnchanged(zone));
-    } else if (outcome instanceof EditOutcome.Committed committed) {
-      if (new ViewWarnings(context).concerns(zone)) {
-        context.settings(group).awaitApplied(committed.index()); // The checks read the zone.
-        warnings.addAll(new ViewWarnings(context).ofContent(zone));
-      }
-      new ValidationWarnings(context)
-          .of(zone)
-          .filter(remains)
-          .map(Problem::text)
-          .ifPresent(warnings::add);
-    }
-    return warnings;
+  WholeZoneWarnings wholeZoneWarnings() {
+    return new WholeZoneWarnings(context, group);
   }
 
   /// Runs on the editor's thread. A rejection is passed to a worker, because searching for a
@@ -291,7 +261,10 @@ public record EditHandler(
       EditOutcome.Committed committed, ResponseStream<EditProgress> responses) {
     for (var zone : committed.zones()) {
       if (!zone.getWarning().isEmpty()) {
-        sendWarnings(List.of(Diagnostics.ofGuard(zone.getOrigin(), zone.getWarning())), responses);
+        sendWarnings(
+            List.of(
+                FindingCode.GUARD.about(ZoneId.parse(zone.getOrigin()), zone.getWarning()).build()),
+            responses);
       }
       if (zone.hasSigningNotice()) {
         sendWarnings(List.of(zone.getSigningNotice()), responses);

@@ -1,5 +1,9 @@
 package io.swarmdns.admin.zone.edit;
 
+import io.swarmdns.admin.finding.change.AliasWarnings;
+import io.swarmdns.admin.finding.change.ChangeWarnings;
+import io.swarmdns.admin.finding.change.DelegationWarnings;
+import io.swarmdns.admin.finding.change.ViewWarnings;
 import io.swarmdns.admin.guard.EffectPreview;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.authority.delegation.ChildSides;
@@ -124,7 +128,7 @@ public record ImportPlanHandler(EditHandler edits) {
           .setZoneIsNew(base.isNew())
           .setFromSerial(base.serial())
           .setToSerial(loaded.serial())
-          .setWarning(job.tracker().warning())
+          .addAllDiagnostics(job.tracker().zoneWarnings())
           .addAllWarnings(job.tracker().warnings())
           .setPrivate(loaded.isMarkedPrivate())
           .setContradictedRrsets(base.contradictedRRsets())

@@ -104,6 +104,7 @@ public final class PlanBuilder {
 
   private static PlanBuilder ofWholeZone(ZoneVersion version, Change change) {
     var plan = empty();
+    plan.lines.omitEntries();
     try {
       ZoneContent.of(version, List.of())
           .forEach((owner, rrsets) -> {
@@ -251,6 +252,7 @@ public final class PlanBuilder {
         .setRecordsAdded(added)
         .setRecordsRemoved(removed)
         .setDnssecRecords(dnssecRecords)
+        .addAllEntries(lines.entries())
         .setLinesLeftOut(summary.getLinesLeftOut() || lines.truncated());
     responses.sendBlocking(PlanPiece.newBuilder().setSummary(summary).build());
     var text = lines.text();

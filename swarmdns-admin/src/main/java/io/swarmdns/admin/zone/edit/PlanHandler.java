@@ -1,5 +1,8 @@
 package io.swarmdns.admin.zone.edit;
 
+import io.swarmdns.admin.finding.change.AliasWarnings;
+import io.swarmdns.admin.finding.change.ChangeWarnings;
+import io.swarmdns.admin.finding.change.DelegationWarnings;
 import io.swarmdns.admin.guard.EffectPreview;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
@@ -99,7 +102,7 @@ public record PlanHandler(EditHandler edits) {
       planned.get().close();
     }
     addUnchangedZones(submission.getChangeset(), plans);
-    plans.getFirst().summary().setWarning(String.join("; ", edits.warningsBefore(submission)));
+    plans.getFirst().summary().addAllDiagnostics(edits.warningsBefore(submission));
 
     return new EditPlan(Optional.empty(), plans);
   }

@@ -1,17 +1,16 @@
 package io.swarmdns.admin.zone.edit;
 
+import io.swarmdns.admin.finding.change.ChangeWarnings;
 import io.swarmdns.admin.guard.EffectPreview;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.authority.guard.GuardedAuthor;
 import io.swarmdns.authority.problem.Problem;
-import io.swarmdns.authority.state.PlannedZone;
 import io.swarmdns.authority.state.PlannedZones;
 import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.proto.PlannedGuards;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneVersion;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -46,18 +45,8 @@ final class PlanJudge {
     effects.judge(edits.group().state(), zone, author, declared).addTo(summary);
   }
 
-  /// Adds the warnings that [EditHandler#warningsAfter] reports after the commit of a whole zone.
   void addWholeZoneWarnings(
       PlanSummary.Builder summary, ZoneVersion zone, Predicate<Problem> remains) {
-    var overlays = new ArrayList<ZoneVersion>();
-    for (var id : zones.overlaysFollowing(zone.id())) {
-      zones.find(id).orElseThrow().version(PlannedZone.Side.AFTER).ifPresent(overlays::add);
-    }
-    summary.addAllWarnings(new ViewWarnings(edits.context()).ofProposed(zone, overlays));
-    new ValidationWarnings(edits.context())
-        .ofProposed(zone)
-        .filter(remains)
-        .map(ViewWarnings::diagnostic)
-        .ifPresent(summary::addWarnings);
+    summary.addAllWarnings(edits.wholeZoneWarnings().ofProposed(zones, zone, remains));
   }
 }

@@ -1,5 +1,5 @@
-/// Edits of a zone, with their previews and warnings. Start reading at [EditHandler], [PlanHandler]
-/// and [ImportPlanHandler].
+/// Edits of a zone, with their previews. Start reading at [EditHandler], [PlanHandler] and
+/// [ImportPlanHandler].
 @NullMarked
 package io.swarmdns.admin.zone.edit;
 

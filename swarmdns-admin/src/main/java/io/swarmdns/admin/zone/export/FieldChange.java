@@ -1,9 +1,9 @@
 package io.swarmdns.admin.zone.export;
 
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.admin.rpc.Diagnostics;
 import io.swarmdns.authority.edit.ChangesetRefused;
 import io.swarmdns.authority.edit.FieldEdit;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.Refusals;
 import io.swarmdns.authority.submit.ZoneAnnotations;
@@ -54,6 +54,6 @@ public record FieldChange(ZoneVersion zone, FieldEdit edit) implements ExportRew
     var message =
         "RRsets that keep their TTL: %,d (inherited, from dynamic updates, with a timed change, of a managed delegation, or of type POOL, STEER, ALIAS or LUA); see swarmctl record set --ttl"
             .formatted(edit.keptRRsets());
-    return edit.keptRRsets() == 0 ? List.of() : List.of(Diagnostics.remark("ttl-kept", message));
+    return edit.keptRRsets() == 0 ? List.of() : List.of(FindingCode.TTL_KEPT.remark(message));
   }
 }

@@ -1,6 +1,6 @@
 package io.swarmdns.admin.zone.export;
 
-import io.swarmdns.admin.rpc.Diagnostics;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.settings.IgnorePatterns;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.zone.name.NameHash;
@@ -58,8 +58,7 @@ final class OmittedRRsets {
             Comparator.comparing(UpdatedRRsets.Key::owner)
                 .thenComparingInt(UpdatedRRsets.Key::type))
         .map(first ->
-            Diagnostics.remark(
-                "records-omitted",
+            FindingCode.RECORDS_OMITTED.remark(
                 "%s: %s RRsets omitted: %,d, such as %s %s"
                     .formatted(
                         zone.id(),

@@ -1,8 +1,7 @@
 package io.swarmdns.admin.zone.export;
 
-import io.swarmdns.admin.rpc.Diagnostics;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.timed.TimedNotes;
-import io.swarmdns.authority.timed.TimedWarnings;
 import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.system.Plural;
@@ -47,6 +46,6 @@ final class OmittedTimedChanges {
   }
 
   private static TextProblem remark(ZoneVersion zone, String text) {
-    return Diagnostics.remark(TimedWarnings.CODE, zone.id() + ": " + text);
+    return FindingCode.TIMED_CHANGE.remark(zone.id() + ": " + text);
   }
 }

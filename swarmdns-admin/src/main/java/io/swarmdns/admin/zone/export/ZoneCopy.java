@@ -1,7 +1,7 @@
 package io.swarmdns.admin.zone.export;
 
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.admin.rpc.Diagnostics;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.convert.RecordComments;
 import io.swarmdns.proto.NotedRRset;
@@ -99,8 +99,8 @@ final class ZoneCopy implements ExportRewrite {
           "this record still contains %s: %s %d %s %s"
               .formatted(oldName, owner, rrset.getTtlSeconds(), rrset.getType(), data);
       remarks.add(
-          Diagnostics.of("old-name", message).toBuilder()
-              .setOwner(owner.toString())
+          FindingCode.OLD_NAME
+              .about(owner, 0, message)
               .setType(rrset.getType())
               .setData(data)
               .build());
@@ -111,19 +111,18 @@ final class ZoneCopy implements ExportRewrite {
   public List<TextProblem> remarks() {
     var all = new ArrayList<>(remarks);
     if (remarks.size() == WARNINGS_MAX) {
-      all.add(Diagnostics.of("old-name", "further records may still contain " + oldName));
+      all.add(FindingCode.OLD_NAME.of("further records may still contain " + oldName));
     }
     all.add(
-        Diagnostics.remark(
-            "not-copied",
+        FindingCode.NOT_COPIED.remark(
             "not copied: DNSSEC keys and records (including DS), ZONEMD, history, timed changes, grants, primary and secondary servers, protection, locks, drains and automatic PTR records"));
     if (zone.isPrivate()) {
-      all.add(Diagnostics.remark("private-copy", "the copy is private; see swarmctl grant query"));
+      all.add(FindingCode.PRIVATE_COPY.remark("the copy is private; see swarmctl grant query"));
     }
     if (zone.isOverlay()) {
       all.add(
-          Diagnostics.remark(
-              "overlay-copied", "the copy includes the inherited records, and is not an overlay"));
+          FindingCode.OVERLAY_COPIED.remark(
+              "the copy includes the inherited records, and is not an overlay"));
     }
     return all;
   }

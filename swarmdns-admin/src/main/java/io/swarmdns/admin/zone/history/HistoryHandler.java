@@ -1,13 +1,13 @@
 package io.swarmdns.admin.zone.history;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.admin.finding.change.ChangeWarnings;
 import io.swarmdns.admin.lookup.NameLookups;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.HistoryAccess;
 import io.swarmdns.admin.rpc.ZoneNotFound;
-import io.swarmdns.admin.zone.edit.ChangeWarnings;
 import io.swarmdns.admin.zone.edit.CommentDiff;
 import io.swarmdns.admin.zone.edit.HistoryEntries;
 import io.swarmdns.admin.zone.edit.PlanBuilder;

@@ -1,6 +1,7 @@
 package io.swarmdns.admin.zone.history;
 
 import io.swarmdns.admin.zone.edit.PlanBuilder;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.peer.channel.ResponseStream;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PlanSummary;
@@ -60,8 +61,9 @@ record OverlayDiff(ZoneVersion base, ZoneVersion overlay, NameHash hasher) {
             .setFromSerial(base.serial())
             .setToSerial(overlay.serial());
     return base.isSigned() && !overlay.isSigned()
-        ? summary.setWarning(
-            "the base zone is signed, but the overlay is not, so validating resolvers in the view reject it; if the base zone is signed elsewhere, import its keys with swarmctl dnssec import")
+        ? summary.addDiagnostics(
+            FindingCode.ZONE.of(
+                "the base zone is signed, but the overlay is not, so validating resolvers in the view reject it; if the base zone is signed elsewhere, import its keys with swarmctl dnssec import"))
         : summary;
   }
 }

@@ -1,10 +1,10 @@
 package io.swarmdns.admin.zone.history;
 
 import io.grpc.Status;
+import io.swarmdns.admin.finding.change.ChangeWarnings;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.HistoryAccess;
-import io.swarmdns.admin.zone.edit.ChangeWarnings;
 import io.swarmdns.admin.zone.edit.EditHandler;
 import io.swarmdns.admin.zone.edit.EditReplies;
 import io.swarmdns.admin.zone.edit.ImportPlanHandler;
@@ -60,7 +60,7 @@ public record UndeleteHandler(
       keepalive.cancel(false);
     }
     var tracker = job.tracker();
-    edits.warningsAfter(outcome, job.header()).forEach(tracker::addWarning);
+    tracker.addZoneWarnings(edits.warningsAfter(outcome, job.header()));
     if (outcome instanceof EditOutcome.Committed && tracker.hasWarnings()) {
       responses.send(EditReplies.of(tracker.message()));
     }

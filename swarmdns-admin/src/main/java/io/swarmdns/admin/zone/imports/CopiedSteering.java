@@ -5,8 +5,8 @@ import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.rpc.AdminChannel;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.admin.rpc.Diagnostics;
 import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.settings.SteeringSettings;
 import io.swarmdns.authority.submit.ImportTracker;
 import io.swarmdns.proto.ApplySteeringRequest;
@@ -170,7 +170,7 @@ record CopiedSteering(
   }
 
   private void remark(String message) {
-    tracker.addLastingWarning(Diagnostics.remark("steering-copied", message));
+    tracker.addLastingWarning(FindingCode.STEERING_COPIED.remark(message));
   }
 
   private static String name(SteeringSetting definition) {

@@ -1,10 +1,9 @@
 package io.swarmdns.admin.zone.imports;
 
+import io.swarmdns.admin.finding.change.ChangeWarnings;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.admin.rpc.Diagnostics;
 import io.swarmdns.admin.zone.GroupHandlers;
-import io.swarmdns.admin.zone.edit.ChangeWarnings;
 import io.swarmdns.admin.zone.edit.EditPlan;
 import io.swarmdns.admin.zone.edit.ImportPlanHandler;
 import io.swarmdns.admin.zone.export.FieldChange;
@@ -12,6 +11,7 @@ import io.swarmdns.authority.edit.ChangesetRefused;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.FieldEdit;
 import io.swarmdns.authority.edit.ZonemdWarnings;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.submit.ImportDigest;
 import io.swarmdns.authority.submit.ImportTracker;
 import io.swarmdns.authority.submit.Submissions;
@@ -33,8 +33,7 @@ import java.util.Optional;
 record FieldsAsEdit(
     GroupHandlers handlers, Actor actor, ImportHeader header, ImportTracker tracker) {
   private static final TextProblem REPLACED =
-      Diagnostics.of(
-          "zone-replaced",
+      FindingCode.ZONE_REPLACED.of(
           "the change is so large that it may replace the whole zone; earlier versions can then be restored only from a backup");
 
   /// Returns empty if the change needs an import.

@@ -133,7 +133,7 @@ public final class ImportHandler {
                     ? asEdit.get()
                     : commented.call(() -> steering.commit(() -> handlers.imports().run(job)));
             if (asEdit.isEmpty()) {
-              handlers.edits().warningsAfter(outcome, header).forEach(tracker::addWarning);
+              tracker.addZoneWarnings(handlers.edits().warningsAfter(outcome, header));
             }
             if (outcome instanceof EditOutcome.Committed && tracker.hasWarnings()) {
               // Send the warnings, because the last progress message may have been sent before

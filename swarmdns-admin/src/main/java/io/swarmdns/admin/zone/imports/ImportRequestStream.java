@@ -139,7 +139,7 @@ final class ImportRequestStream implements StreamObserver<ImportRequest> {
                 "an import message must contain either the header or zone file text");
       }
     } catch (ImportFile.DiskFullException e) {
-      refuse(Refused.Kind.DISK_FULL, String.valueOf(e.getMessage()));
+      refuse(Refused.Kind.DISK_FULL, String.valueOf(e.getMessage()), "");
     } catch (IOException | RuntimeException e) {
       responses.fail(CallExecutor.status(e));
       release();
@@ -165,18 +165,17 @@ final class ImportRequestStream implements StreamObserver<ImportRequest> {
     if (text.bytes() + piece.size() > ImportFile.BYTES_MAX) {
       refuse(
           Refused.Kind.TOO_LARGE,
-          "the zone file is larger than "
-              + (ImportFile.BYTES_MAX >> 20)
-              + " MiB; split the zone by delegating some of its names to separate zones");
+          "the zone file is larger than " + (ImportFile.BYTES_MAX >> 20) + " MiB",
+          "split the zone by delegating some of its names to separate zones");
       return;
     }
     text.append(piece);
     tracker.received(text.bytes());
   }
 
-  private void refuse(Refused.Kind kind, String reason) {
+  private void refuse(Refused.Kind kind, String reason, String advice) {
     var zone = header == null ? ZoneId.of(DomainName.ROOT) : Arguments.zone(header.getOrigin());
-    callbacks.reject(Refusals.of(kind, zone, reason, ""));
+    callbacks.reject(Refusals.of(kind, zone, reason, advice));
     release();
   }
 

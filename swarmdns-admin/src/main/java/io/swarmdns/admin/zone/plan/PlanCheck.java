@@ -1,5 +1,6 @@
 package io.swarmdns.admin.zone.plan;
 
+import io.swarmdns.admin.finding.change.ChangeWarnings;
 import io.swarmdns.admin.guard.EffectPreview;
 import io.swarmdns.admin.lookup.RemoteZoneReader;
 import io.swarmdns.admin.lookup.StoredNames;
@@ -7,7 +8,6 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
-import io.swarmdns.admin.zone.edit.ChangeWarnings;
 import io.swarmdns.admin.zone.edit.ZoneDifferences;
 import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.PlannedZone.Kind;

@@ -6,6 +6,7 @@ import io.swarmdns.authority.dnssec.KnownDs;
 import io.swarmdns.authority.dnssec.LaggingServers;
 import io.swarmdns.authority.dnssec.ManualKeys;
 import io.swarmdns.authority.dnssec.keys.ZoneKeys;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.settings.Settings;
@@ -89,16 +90,18 @@ public record SigningReport(Settings cluster) {
             .setPolicy(signed.getPolicy())
             .setManual(signed.getManual())
             .setEnding(signed.getEnding() || signed.getStripping() && !signed.getManual())
-            .addAllWarnings(safetyWarnings(id, signed, now).stream().map(Problem::text).toList())
-            .addAllForeignServers(signed.getForeignServersList())
-            .addAllWarnings(exposedKeyWarnings(id, signed));
+            .addAllForeignServers(signed.getForeignServersList());
+    var warnings = new ArrayList<String>();
+    safetyWarnings(id, signed, now).forEach(problem -> warnings.add(problem.text()));
+    warnings.addAll(exposedKeyWarnings(id, signed));
     for (var server : new LaggingServers(cluster, id).delaying(signed, now.toEpochMilli())) {
-      report.addWarnings(LaggingServers.problem(cluster, server, List.of(id)).text());
+      warnings.add(LaggingServers.problem(cluster, server, List.of(id)).text());
     }
-    report.addAllWarnings(ManualKeys.warnings(signed));
+    warnings.addAll(ManualKeys.warnings(signed));
     CdsMetadata.stored(cluster, id)
         .problem(cluster, id)
-        .ifPresent(problem -> report.addWarnings("the zone's metadata has no effect: " + problem));
+        .ifPresent(problem -> warnings.add("the zone's metadata has no effect: " + problem));
+    warnings.forEach(text -> report.addDiagnostics(FindingCode.DNSSEC.about(id, text)));
     for (var key : signed.getKeysList()) {
       var info = info(id.origin(), key);
       report.addKeys(

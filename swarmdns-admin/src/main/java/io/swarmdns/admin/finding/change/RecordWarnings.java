@@ -1,6 +1,7 @@
-package io.swarmdns.admin.zone.edit;
+package io.swarmdns.admin.finding.change;
 
 import io.swarmdns.authority.acl.PrivateChildren;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.problem.Remedy;
@@ -89,11 +90,12 @@ record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
           && !authoredInside(child.get(), List.of(name)).isEmpty()) {
         return Stream.of(
             Problem.unlisted(
-                    "record",
+                    FindingCode.RECORD.toString(),
                     "the records of %s in %s are not served, because the public zone %s answers instead"
                         .formatted(name, zone.id(), child.get()),
                     Remedy.of("Delete that zone, or give it an overlay with these records"))
-                .inZone(zone.id()));
+                .inZones(zone.id(), child.get())
+                .at(name));
       }
     }
     return Stream.empty();
@@ -102,12 +104,13 @@ record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
   private Problem fixedFamily(RRsetChange mark) {
     var type = AliasFamilies.isFixed(zone.notes().at(mark.owner()), RrType.A) ? "A" : "AAAA";
     return Problem.unlisted(
-            "alias-family",
+            FindingCode.ALIAS_FAMILY.toString(),
             "%s has its own %s records, so its ALIAS record supplies only the other address family"
                 .formatted(mark.owner(), type),
             Remedy.of(
                 "To replace one with the other, use swarmctl record set --replace ZONE NAME TYPE DATA"))
-        .inZone(zone.id());
+        .inZones(zone.id())
+        .at(mark.owner());
   }
 
   private Stream<ZoneId> privateChildren() {
@@ -146,10 +149,12 @@ record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
         .limit(1)
         .map(first ->
             warning(
-                ProblemKind.PUBLIC_IN_PRIVATE_ZONE,
-                "%s is inside the private zone %s, but has public records in %s"
-                    .formatted(first + andMore(found), child, zone.id()),
-                Remedy.of("Move internal records into the private zone")));
+                    ProblemKind.PUBLIC_IN_PRIVATE_ZONE,
+                    "%s is inside the private zone %s, but has public records in %s"
+                        .formatted(first + andMore(found), child, zone.id()),
+                    Remedy.of("Move internal records into the private zone"),
+                    child)
+                .at(first));
   }
 
   /// Finds the names that were probably meant for a view's zone below this zone. A name that both
@@ -166,10 +171,12 @@ record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
         .limit(1)
         .map(first ->
             warning(
-                ProblemKind.PUBLIC_IN_VIEW_ZONE,
-                "%s is public in %s, but missing in the view's zone %s"
-                    .formatted(first + andMore(found), zone.id(), child.id()),
-                Remedy.of("Move an internal record there, or add a public one to both zones")));
+                    ProblemKind.PUBLIC_IN_VIEW_ZONE,
+                    "%s is public in %s, but missing in the view's zone %s"
+                        .formatted(first + andMore(found), zone.id(), child.id()),
+                    Remedy.of("Move an internal record there, or add a public one to both zones"),
+                    child.id())
+                .at(first));
   }
 
   /// A client with both protocols would reach the internal address or the public one.
@@ -194,20 +201,21 @@ record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
               .limit(1)
               .map(first ->
                   warning(
-                      ProblemKind.INHERITED_ADDRESS,
-                      "%s overrides the %s records of %s, but inherits the %s records, so some clients reach the public address"
-                          .formatted(
-                              zone.id(),
-                              RecordTypes.name(own),
-                              first + andMore(found),
-                              RecordTypes.name(inherited)),
-                      Remedy.of(
-                          "Set them too, or hide them with: ",
-                          ShellCommand.of(
-                              "swarmctl record delete",
-                              zone.id(),
-                              first,
-                              RecordTypes.name(inherited)))));
+                          ProblemKind.INHERITED_ADDRESS,
+                          "%s overrides the %s records of %s, but inherits the %s records, so some clients reach the public address"
+                              .formatted(
+                                  zone.id(),
+                                  RecordTypes.name(own),
+                                  first + andMore(found),
+                                  RecordTypes.name(inherited)),
+                          Remedy.of(
+                              "Set them too, or hide them with: ",
+                              ShellCommand.of(
+                                  "swarmctl record delete",
+                                  zone.id(),
+                                  first,
+                                  RecordTypes.name(inherited))))
+                      .at(first));
         });
   }
 
@@ -228,7 +236,7 @@ record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
     return names.size() > 1 ? " (and " + (names.size() - 1) + " more)" : "";
   }
 
-  private Problem warning(ProblemKind kind, String message, Remedy remedy) {
-    return new Problem(kind, message, remedy).inZone(zone.id());
+  private Problem warning(ProblemKind kind, String message, Remedy remedy, ZoneId... otherZones) {
+    return new Problem(kind, message, remedy).inZones(zone.id(), otherZones);
   }
 }

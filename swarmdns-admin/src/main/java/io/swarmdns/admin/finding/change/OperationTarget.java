@@ -1,4 +1,4 @@
-package io.swarmdns.admin.zone.edit;
+package io.swarmdns.admin.finding.change;
 
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.proto.Operation;

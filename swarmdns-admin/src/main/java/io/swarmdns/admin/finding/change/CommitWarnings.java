@@ -1,12 +1,12 @@
-package io.swarmdns.admin.zone.edit;
+package io.swarmdns.admin.finding.change;
 
 import io.grpc.Deadline;
 import io.swarmdns.admin.lookup.NameLookups;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.CallExecutor;
-import io.swarmdns.admin.rpc.Diagnostics;
 import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.state.ChangeSources;
 import io.swarmdns.authority.state.PlannedZone.Kind;
 import io.swarmdns.authority.state.PlannedZones;
@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
 
 /// Finds the [ChangeWarnings] of a request after its commit, so that the checks delay no other
 /// change. The old versions are the current ones without the committed changes. Blocks.
-record CommitWarnings(AdminContext context, GroupContext group, NameLookups lookups) {
+public record CommitWarnings(AdminContext context, GroupContext group, NameLookups lookups) {
   /// The time to wait for this node's copy of the zones, and for the other placement groups. Tests
   /// raise the value, because their nodes share an overloaded machine.
   private static final Duration TIMEOUT =
@@ -41,9 +41,10 @@ record CommitWarnings(AdminContext context, GroupContext group, NameLookups look
   /// @param named the zones that the request names
   /// @param replaced the version of the only zone before an import, which the history does not keep
   ///   if the import replaces the whole zone
-  record Request(Set<ZoneId> named, ChangeWarnings.Input input, Optional<ZoneVersion> replaced) {}
+  public record Request(
+      Set<ZoneId> named, ChangeWarnings.Input input, Optional<ZoneVersion> replaced) {}
 
-  List<TextProblem> of(Request request, EditOutcome.Committed committed)
+  public List<TextProblem> of(Request request, EditOutcome.Committed committed)
       throws InterruptedException {
     var deadline = Deadline.after(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     while (group.log().status().appliedIndex() < committed.index()) {
@@ -157,7 +158,7 @@ record CommitWarnings(AdminContext context, GroupContext group, NameLookups look
   }
 
   private static TextProblem notChecked(String reason) {
-    return Diagnostics.remark(
-        "not-checked", "the change is committed, but was not checked for mistakes: " + reason);
+    return FindingCode.NOT_CHECKED.remark(
+        "the change is committed, but was not checked for mistakes: " + reason);
   }
 }

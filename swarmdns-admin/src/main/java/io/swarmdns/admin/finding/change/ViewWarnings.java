@@ -1,4 +1,4 @@
-package io.swarmdns.admin.zone.edit;
+package io.swarmdns.admin.finding.change;
 
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.ZoneVisibility;
@@ -8,6 +8,7 @@ import io.swarmdns.authority.notify.InheritedSerialJob;
 import io.swarmdns.authority.notify.NotifySet;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.problem.ProblemMessages;
 import io.swarmdns.authority.problem.Remedy;
 import io.swarmdns.authority.settings.ViewSettings;
 import io.swarmdns.authority.state.DeletedZone;
@@ -80,29 +81,29 @@ public record ViewWarnings(AdminContext context) {
         Stream.concat(ofZones, deletions(_ -> true).flatMap(InheritanceWarnings::ofDeletion)));
   }
 
-  /// Returns the texts of [#ofSettings] that a change of the settings has caused.
-  public List<String> ofSettingsSince(List<Problem> before) {
+  /// Returns the warnings of [#ofSettings] that a change of the settings has caused.
+  public List<TextProblem> ofSettingsSince(List<Problem> before) {
     var known =
         before.stream().map(warning -> warning.code() + warning.zone()).collect(Collectors.toSet());
     return ofSettings().stream()
         .filter(warning -> !known.contains(warning.code() + warning.zone()))
         .limit(SHOWN_MAX)
-        .map(Problem::text)
+        .map(ProblemMessages::toFinding)
         .toList();
   }
 
   /// Returns the warnings about the views' zones that lack the signatures of this public zone.
-  public List<String> ofUnsignedTwins(ZoneId id) {
+  public List<TextProblem> ofUnsignedTwins(ZoneId id) {
     return twins(id)
         .flatMap(twin -> new ValidationWarnings(context).ofTwin(twin).stream())
-        .map(Problem::text)
+        .map(ProblemMessages::toFinding)
         .toList();
   }
 
   /// Returns the warnings about a zone that has been created, replaced or made private.
-  public List<String> ofContent(ZoneId id) {
+  public List<TextProblem> ofContent(ZoneId id) {
     var own = withZone(id, this::ofOwnContent);
-    return texts(
+    return first(
         visible(
             Stream.of(own, inOverlays(id, RecordWarnings::all), ofParents(id))
                 .flatMap(Function.identity())));
@@ -124,7 +125,7 @@ public record ViewWarnings(AdminContext context) {
   }
 
   /// Like [#ofProposed], without the warnings that depend on the records of other zones.
-  List<TextProblem> ofProposedAlone(ZoneVersion zone) {
+  public List<TextProblem> ofProposedAlone(ZoneVersion zone) {
     return problems(
         Stream.concat(
             records(zone).all(),
@@ -132,8 +133,8 @@ public record ViewWarnings(AdminContext context) {
   }
 
   /// Returns the warnings about a zone that an import has left unchanged.
-  List<String> ofUnchanged(ZoneId id) {
-    return texts(visible(withZone(id, zone -> records(zone).all())));
+  List<TextProblem> ofUnchanged(ZoneId id) {
+    return first(visible(withZone(id, zone -> records(zone).all())));
   }
 
   List<TextProblem> ofChanges(ZoneVersion after, List<RRsetChange> changes) {
@@ -228,8 +229,8 @@ public record ViewWarnings(AdminContext context) {
   }
 
   /// Returns the warnings that the deletion of a zone would cause.
-  List<String> ofDeleting(ZoneId id) {
-    return texts(
+  List<TextProblem> ofDeleting(ZoneId id) {
+    return first(
         visible(
             InheritanceWarnings.of(context.locator(), id).stream()
                 .flatMap(twin -> withZone(id, zone -> ofDeletion(twin, zone.serial())))));
@@ -309,23 +310,16 @@ public record ViewWarnings(AdminContext context) {
 
   private List<Problem> visible(Stream<Problem> warnings) {
     return warnings
-        .filter(warning -> !ZoneVisibility.ofCaller(context).mentionsHiddenZone(warning.text()))
+        .filter(
+            warning -> ZoneVisibility.ofCaller(context).shows(ProblemMessages.toFinding(warning)))
         .toList();
   }
 
-  private static List<String> texts(List<Problem> warnings) {
-    return warnings.stream().limit(SHOWN_MAX).map(Problem::text).toList();
+  private static List<TextProblem> first(List<Problem> warnings) {
+    return warnings.stream().limit(SHOWN_MAX).map(ProblemMessages::toFinding).toList();
   }
 
   private List<TextProblem> problems(Stream<Problem> warnings) {
-    return visible(warnings).stream().map(ViewWarnings::diagnostic).toList();
-  }
-
-  static TextProblem diagnostic(Problem warning) {
-    return TextProblem.newBuilder()
-        .setCode(warning.code())
-        .setZone(warning.zone().map(ZoneId::toString).orElse(""))
-        .setMessage(warning.text())
-        .build();
+    return visible(warnings).stream().map(ProblemMessages::toFinding).toList();
   }
 }

@@ -1,4 +1,4 @@
-package io.swarmdns.admin.zone.edit;
+package io.swarmdns.admin.finding.change;
 
 import io.grpc.Deadline;
 import io.swarmdns.admin.finding.CheckFinding;
@@ -9,9 +9,9 @@ import io.swarmdns.admin.lookup.StoredNames;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.admin.rpc.Diagnostics;
 import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.authority.edit.ZonemdWarnings;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.guard.TargetStates;
 import io.swarmdns.authority.state.PlannedZone;
 import io.swarmdns.authority.state.PlannedZone.Side;
@@ -116,7 +116,7 @@ public record ChangeWarnings(
         warnings.addAll(steps.ofReturnedChanges(zone));
       }
     }
-    findings.limits().forEach(limit -> ofFirst.add(Diagnostics.remark("not-checked", limit)));
+    findings.limits().forEach(limit -> ofFirst.add(FindingCode.NOT_CHECKED.remark(limit)));
     return byZone;
   }
 
@@ -164,7 +164,7 @@ public record ChangeWarnings(
               .formatted(
                   Plural.of(findings.size() - LISTED_MAX, "further finding"),
                   ShellCommand.word(zone));
-      warnings.add(Diagnostics.about("record", zone, message).build());
+      warnings.add(FindingCode.RECORD.about(zone, message).build());
     }
     return List.copyOf(warnings);
   }
@@ -173,9 +173,10 @@ public record ChangeWarnings(
     var found = finding.message();
     var place = zone.isInDefaultView() ? "" : " in view " + zone.view();
     // Released programs know the mistakes that a zone file can show by the code `record`.
-    return Diagnostics.about(
-            finding.isOfZoneFile() ? "record" : found.getCode(),
-            zone,
+    return TextProblem.newBuilder()
+        .setCode(finding.isOfZoneFile() ? FindingCode.RECORD.toString() : found.getCode())
+        .setZone(zone.toString())
+        .setMessage(
             found.getOwner() + place + ": " + finding.ofZoneFile().orElse(found.getMessage()))
         .setAdvice(found.getAdvice())
         .setOwner(found.getOwner())
@@ -215,7 +216,8 @@ public record ChangeWarnings(
   }
 
   private static TextProblem spfRemoved(ZoneId zone, DomainName owner) {
-    return Diagnostics.about("spf-removed", zone, owner + ": this change removes the SPF record")
+    return FindingCode.SPF_REMOVED
+        .about(zone, owner + ": this change removes the SPF record")
         .setAdvice(
             "to add a record and keep the existing ones, use swarmctl record add ZONE NAME TYPE DATA")
         .setOwner(owner.toString())
@@ -224,7 +226,7 @@ public record ChangeWarnings(
   }
 
   /// Returns the warnings about valid operations that have left a zone unchanged.
-  static List<TextProblem> ofNoEffect(ZoneStore store, ZoneEdit edit) {
+  public static List<TextProblem> ofNoEffect(ZoneStore store, ZoneEdit edit) {
     var warnings = new LinkedHashSet<TextProblem>();
     try (var zone = store.lease(Arguments.zone(edit.getOrigin())).orElse(null)) {
       if (zone != null && !zone.get().notes().isEmpty()) {

@@ -1,11 +1,11 @@
-package io.swarmdns.admin.zone.edit;
+package io.swarmdns.admin.finding.change;
 
 import io.swarmdns.admin.guard.LostTargets;
 import io.swarmdns.admin.guard.PlanReview;
 import io.swarmdns.admin.lookup.ClusterView;
 import io.swarmdns.admin.lookup.NameLookups;
 import io.swarmdns.admin.lookup.StoredNames;
-import io.swarmdns.admin.rpc.Diagnostics;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.guard.Dependencies;
 import io.swarmdns.authority.guard.EffectText;
 import io.swarmdns.authority.state.PlannedZone;
@@ -162,7 +162,8 @@ public record StepWarnings(StoredNames stored, PlannedZones plan, Predicate<Zone
                     expiry.getTimedChange(),
                     other);
         warnings.add(
-            Diagnostics.about(TimedWarnings.CODE, zone.id(), message)
+            FindingCode.TIMED_CHANGE
+                .about(zone.id(), message)
                 .setOwner(user.owner().toString())
                 .setType(RecordTypes.name(user.type()))
                 .setAdvice(
@@ -204,8 +205,8 @@ public record StepWarnings(StoredNames stored, PlannedZones plan, Predicate<Zone
                 !user.getTimedChange().isEmpty() && isReadable.test(ZoneId.parse(user.getZone())))
             .limit(LISTED_MAX)
             .map(user ->
-                Diagnostics.about(
-                        TimedWarnings.CODE,
+                FindingCode.TIMED_CHANGE
+                    .about(
                         zone.id(),
                         "%s: this change removes the target of %s"
                             .formatted(user.getTarget(), EffectText.of(user)))

@@ -1,4 +1,4 @@
-package io.swarmdns.admin.zone.edit;
+package io.swarmdns.admin.finding.change;
 
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.GroupContents;

@@ -1,8 +1,9 @@
-package io.swarmdns.admin.zone.edit;
+package io.swarmdns.admin.finding.change;
 
 import io.swarmdns.authority.acl.Acl;
 import io.swarmdns.authority.acl.MetadataAcl;
 import io.swarmdns.authority.acl.Requester;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.notify.NotifySet;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
@@ -28,7 +29,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Warns about the clients and secondary servers that are affected when a view's own zone takes the
-/// place of an inherited zone, or the reverse.
+/// place of an inherited zone, or the reverse. A warning with a requester lists no zones, because
+/// the name of a TSIG key can reveal any zone.
 ///
 /// @param own the view's own zone
 /// @param inherited the zone that the view serves without its own zone
@@ -111,14 +113,14 @@ record InheritanceWarnings(Settings settings, ZoneId own, ZoneId inherited) {
         .limit(1)
         .map(_ ->
             Problem.unlisted(
-                    "forced-transfer",
+                    FindingCode.FORCED_TRANSFER.toString(),
                     "secondary servers keep their copies of %s, because the cluster cannot raise the serial of %s"
                         .formatted(own, inherited),
                     Remedy.of(
                         "Force a transfer in that view on ",
                         String.join(", ", servers),
                         ", for example with rndc retransfer"))
-                .inZone(own));
+                .inZones(own, inherited));
   }
 
   /// Returns samples of the view's requesters that may update the inherited zone.

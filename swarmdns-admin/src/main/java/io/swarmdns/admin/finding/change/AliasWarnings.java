@@ -1,12 +1,14 @@
-package io.swarmdns.admin.zone.edit;
+package io.swarmdns.admin.finding.change;
 
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.authority.alias.AliasPreview;
 import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.state.AliasStep;
 import io.swarmdns.proto.AliasStatus;
 import io.swarmdns.proto.AliasStatusRequest;
 import io.swarmdns.proto.TextProblem;
+import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.AliasFamilies;
 import io.swarmdns.zone.store.RRsetData;
@@ -21,11 +23,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// Warns about new ALIAS records whose targets cannot be resolved.
-record AliasWarnings(AdminContext context) {
+public record AliasWarnings(AdminContext context) {
   private static final String CONSEQUENCE =
       "until a lookup succeeds, the name keeps any earlier addresses or answers SERVFAIL; secondary servers, and resolvers with cached NSEC records, may still deny the name";
 
-  static boolean concerns(EditOutcome outcome) {
+  public static boolean concerns(EditOutcome outcome) {
     return outcome instanceof EditOutcome.Committed committed
         && committed.zones().stream().anyMatch(zone -> zone.getAliasesCount() > 0);
   }
@@ -33,7 +35,7 @@ record AliasWarnings(AdminContext context) {
   /// Waits a few seconds for the leader's first lookups.
   ///
   /// @return the log index from which the zones have the addresses
-  long await(EditOutcome.Committed committed, Consumer<TextProblem> warnings)
+  public long await(EditOutcome.Committed committed, Consumer<TextProblem> warnings)
       throws InterruptedException {
     long index = committed.index();
     var job = context.steering().aliases().get();
@@ -65,14 +67,14 @@ record AliasWarnings(AdminContext context) {
   }
 
   /// Starts the lookups for the preview of an edit. The result blocks until they have ended.
-  Supplier<List<TextProblem>> preview(ZoneVersion proposed) {
+  public Supplier<List<TextProblem>> preview(ZoneVersion proposed) {
     try (var current = context.served().lease(proposed.id()).orElse(null)) {
       return preview(proposed, current == null ? ZoneNotes.NONE : current.get().notes());
     }
   }
 
   /// Like [#preview], for a zone that is stored as a whole, which writes all of its records.
-  Supplier<List<TextProblem>> previewWhole(ZoneVersion proposed) {
+  public Supplier<List<TextProblem>> previewWhole(ZoneVersion proposed) {
     return preview(proposed, ZoneNotes.NONE);
   }
 
@@ -99,11 +101,9 @@ record AliasWarnings(AdminContext context) {
   }
 
   private static TextProblem warning(String owner, String reason) {
-    return TextProblem.newBuilder()
-        .setCode("alias-unresolved")
-        .setOwner(owner)
-        .setType("ALIAS")
-        .setMessage("cannot resolve the ALIAS record of " + owner + ": " + reason)
+    var message = "cannot resolve the ALIAS record of " + owner + ": " + reason;
+    return FindingCode.ALIAS_UNRESOLVED
+        .about(DomainName.parse(owner), RrType.ALIAS, message)
         .setAdvice(CONSEQUENCE)
         .build();
   }

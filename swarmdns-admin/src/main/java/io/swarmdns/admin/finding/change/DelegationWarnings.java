@@ -1,4 +1,4 @@
-package io.swarmdns.admin.zone.edit;
+package io.swarmdns.admin.finding.change;
 
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /// The effects of a zone's creation or deletion on managed delegations.
-final class DelegationWarnings {
+public final class DelegationWarnings {
   private DelegationWarnings() {}
 
   static List<String> ofDeleting(Settings settings, ZoneId zone) {
@@ -43,18 +43,18 @@ final class DelegationWarnings {
   }
 
   /// Selects the warnings about a zone that remain once its planned or restored delegation exists.
-  static Predicate<Problem> remaining(ImportHeader header, AdminContext context) {
+  public static Predicate<Problem> remaining(ImportHeader header, AdminContext context) {
     boolean isRestored = header.getRestoreKeys() && resumes(Arguments.zone(header), context);
     return isRestored || header.getPlannedDelegationsOrDefault(header.getOrigin(), false)
         ? DelegationWarnings::remains
         : _ -> true;
   }
 
-  static Predicate<Problem> remaining(Changeset changeset, ZoneId zone) {
+  public static Predicate<Problem> remaining(Changeset changeset, ZoneId zone) {
     return isPlanned(changeset, zone) ? DelegationWarnings::remains : _ -> true;
   }
 
-  static boolean isPlanned(Changeset changeset, ZoneId zone) {
+  public static boolean isPlanned(Changeset changeset, ZoneId zone) {
     return changeset.getZonesList().stream()
         .filter(ZoneEdit::getPlannedDelegation)
         .anyMatch(edit -> ZoneLocator.parseOrigin(edit.getOrigin()).equals(Optional.of(zone)));

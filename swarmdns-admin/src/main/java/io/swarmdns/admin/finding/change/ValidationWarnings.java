@@ -1,4 +1,4 @@
-package io.swarmdns.admin.zone.edit;
+package io.swarmdns.admin.finding.change;
 
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.authority.dnssec.DsLookup;
@@ -85,7 +85,7 @@ public record ValidationWarnings(AdminContext context) {
                         ShellCommand.of("swarmctl zone sign", zone),
                         " and add its DS record, ",
                         EXEMPTION))
-                .inZone(zone))
+                .inZones(zone))
         .filter(_ -> !usable.isEmpty() && !matches);
   }
 
@@ -104,7 +104,7 @@ public record ValidationWarnings(AdminContext context) {
                     "validating resolvers reject %s, because they expect the signatures of the public zone %s"
                         .formatted(zone, twin),
                     Remedy.of("Replace it with an overlay (", createOverlay, "), ", EXEMPTION))
-                .inZone(zone))
+                .inZones(zone, twin))
         .filter(_ -> isSigned && !sharesKey && !context.served().isPrivate(twin));
   }
 
