@@ -38,7 +38,7 @@ public final class FindingMessages {
         .build();
   }
 
-  /// Gives the code and the zone of a rejection to those of its problems that have none.
+  /// Copies the code and the zone of a rejection into the problems that lack them.
   public static Refused completed(Refused refused) {
     var defaults =
         TextProblem.newBuilder().setCode(code(refused.getKind())).setZone(refused.getOrigin());
