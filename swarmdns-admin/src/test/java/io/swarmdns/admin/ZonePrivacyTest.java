@@ -226,7 +226,9 @@ class ZonePrivacyTest {
 
     var outcome = node.leader.submit(request.build()).get();
 
-    assertEquals("the change would alter whether the existing zone is private", outcome.text());
+    assertEquals(
+        "the change would alter whether the existing zone is private (retry, or first run swarmctl zone set guarded. with --private or --public)",
+        outcome.text());
     assertTrue(cluster.isPrivate("guarded."));
   }
 

@@ -92,6 +92,13 @@ record HiddenZoneFilter(ZoneVisibility visibility) {
   ///
   /// @return empty if the whole message is about a hidden zone
   Optional<Message> redact(Message message) {
+    if (message instanceof PlanPiece piece && piece.getSummary().getDiagnosticsCount() > 0) {
+      var summary = piece.getSummary().toBuilder().clearDiagnostics();
+      piece.getSummary().getDiagnosticsList().stream()
+          .filter(visibility::shows)
+          .forEach(summary::addDiagnostics);
+      return Optional.of(piece.toBuilder().setSummary(summary).build());
+    }
     if (CONTENT.contains(message.getDescriptorForType())) {
       return Optional.of(message);
     }

@@ -118,8 +118,8 @@ record PreviewComparison(List<PlanPiece> preview, List<EditProgress> replies) {
     }
   }
 
-  /// A commit joins the warnings about a whole zone into one text without codes, so those are
-  /// compared only by their texts.
+  /// A commit has the warnings about a whole zone in the field `warning`, so those are compared by
+  /// their texts.
   private void checkWarnings() {
     var reported = new HashSet<TextProblem>();
     var reportedText = "";
@@ -147,9 +147,6 @@ record PreviewComparison(List<PlanPiece> preview, List<EditProgress> replies) {
       // On a busy machine, a node can miss the deadline of one of the two requests.
       reported.removeIf(warning -> warning.getCode().equals("guard"));
       previewed.removeIf(warning -> warning.getCode().equals("guard"));
-    }
-    if (reportedText.endsWith("outside your scope")) {
-      return; // A documented exception: the joined text is withheld as a whole.
     }
     assertEquals(comparable(reported), comparable(previewed), "the warnings of the preview");
     assertEquals(

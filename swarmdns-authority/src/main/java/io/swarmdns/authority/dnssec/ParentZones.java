@@ -173,7 +173,7 @@ public record ParentZones(ParentSides sides, Predicate<ZoneId> isPrivate) {
                     "the signed zone %s does not delegate %s, so validating resolvers reject that zone"
                         .formatted(parent.zone(), zone),
                     remedy(parent.zone(), zone))
-                .inZone(zone));
+                .inZones(zone, parent.zone()));
   }
 
   private Remedy remedy(ZoneId parent, ZoneId child) {

@@ -25,6 +25,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningPolicy;
+import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneSigning;
 import io.swarmdns.zone.sign.KeyData;
 import io.swarmdns.zone.sign.SigningAlgorithm;
@@ -277,7 +278,7 @@ class RolloverWaitTest {
     run(3 * HOUR);
     assertEquals(List.of("add-ds"), pendingCodes());
     assertTrue(clusterWarnings().getFirst().contains("emergency rollover"));
-    assertEquals(clusterWarnings(), report().getWarningsList());
+    assertEquals(clusterWarnings(), reportedWarnings());
     cluster.operations().confirmDs(ADMIN, ZONE);
     assertEquals(List.of(), clusterWarnings());
   }
@@ -293,9 +294,9 @@ class RolloverWaitTest {
     assertRaised(
         "rollover-delayed",
         new SigningReport(cluster.settings()).problems(Instant.ofEpochMilli(cluster.nowMillis())));
-    assertEquals(clusterWarnings(), report().getWarningsList());
+    assertEquals(clusterWarnings(), reportedWarnings());
     assertTrue(
-        report().getWarnings(0).endsWith("run swarmctl node remove n2"), report().toString());
+        reportedWarnings().getFirst().endsWith("run swarmctl node remove n2"), report().toString());
     cluster.removePeer();
     assertEquals(List.of(), clusterWarnings());
     run(HOUR);
@@ -467,5 +468,9 @@ class RolloverWaitTest {
     var skipped = external().skippedKeys(ZONE, all.getAddList());
     assertEquals(2, skipped.size());
     assertTrue(skipped.getFirst().contains("key " + KeyData.tag(ownKeys().getFirst())));
+  }
+
+  private List<String> reportedWarnings() {
+    return report().getDiagnosticsList().stream().map(TextProblem::getMessage).toList();
   }
 }

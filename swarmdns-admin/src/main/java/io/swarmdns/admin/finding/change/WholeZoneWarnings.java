@@ -1,6 +1,7 @@
 package io.swarmdns.admin.finding.change;
 
 import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.problem.Problem;
@@ -78,6 +79,7 @@ public record WholeZoneWarnings(AdminContext context, GroupContext group) {
         .ofProposed(zone)
         .filter(remains)
         .map(ProblemMessages::toFinding)
+        .filter(ZoneVisibility.ofCaller(context)::shows)
         .ifPresent(warnings::add);
     return warnings;
   }
@@ -101,6 +103,7 @@ public record WholeZoneWarnings(AdminContext context, GroupContext group) {
         .of(zone)
         .filter(remains)
         .map(ProblemMessages::toFinding)
+        .filter(ZoneVisibility.ofCaller(context)::shows)
         .ifPresent(warnings::add);
     return warnings;
   }

@@ -159,8 +159,10 @@ class ReleasedWitnessIT {
       throws ReflectiveOperationException {
     var member = (ClusterNode) field(field(node.inProcess().node(), "mode"), "node");
     var held = ((LocalGroups) member.localCopies()).get(group).orElse(null);
-    boolean isOpen = held != null && field(held.group(), "opened") != null;
-    return isOpen ? Optional.of(held.group().status()) : Optional.empty();
+    if (held == null || field(held.group(), "opened") == null) {
+      return Optional.empty();
+    }
+    return Optional.of(held.group().status());
   }
 
   private static Object field(Object owner, String name) throws ReflectiveOperationException {
