@@ -70,7 +70,7 @@ class ReleasedDamageIT {
       var late = site.join("primary");
       site.owner().run("node drain " + first.name());
       site.owner().run("node undrain " + first.name());
-      site.owner().await("audit", "the key that signs backups was replaced");
+      site.owner().await("audit", "backups are signed by another key"); // The release's wording.
       site.change();
       site.owner().run("backup now");
       var damaged = home.resolve("damaged");
