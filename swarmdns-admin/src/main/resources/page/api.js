@@ -14,7 +14,7 @@ export const me = {};
 
 export const mayEdit = () => me.level !== "READER";
 export const isOwner = () => me.level === "OWNER";
-export const seesAll = () => me.zones.length === 0;
+export const seesAll = () => !me.zones?.length;
 
 export const secret = () => sessionStorage.getItem(SECRET) ?? localStorage.getItem(SECRET);
 

@@ -19,7 +19,7 @@ import { relative, sentence, ttl, when } from "./words.js";
  *   guards?: { protection: Protection, suspensions: { guard: string, time_millis: number }[] } }} GuardedZone
  */
 
-const GUARDS = ["in-use", "mass-deletion", "locked"];
+const GUARDS = ["loss", "exposure", "outage", "guess", "in-use", "mass-deletion", "locked"];
 const EFFECTS_MAX = 10;
 
 /** @param {Effects} [effects] */

@@ -18,8 +18,11 @@ const PURPOSES = {
 
 const absolute = async (names) => (await convert({ names })).names;
 
+/** The API refuses an empty list, because a script could send it by mistake. */
+const limitedTo = (zones) => (zones.length > 0 ? { zones } : {});
+
 function rights(purpose, names) {
-  if (!["acme", "dyndns"].includes(purpose)) return { level: purpose, zones: names };
+  if (!["acme", "dyndns"].includes(purpose)) return { level: purpose, ...limitedTo(names) };
   if (names.length === 0) throw new Error("Enter at least one name for this kind of key.");
   return purpose === "acme"
     ? {
@@ -76,7 +79,7 @@ function invite(again) {
       purpose: "LINK",
       name: name.trim(),
       level,
-      zones: await absolute(items(zones)),
+      ...limitedTo(await absolute(items(zones))),
       expires_millis: Date.now() + days * 86_400_000,
     });
     await again();
@@ -128,7 +131,7 @@ function newGrant(again) {
   changeDialog({ title: "New grant", content: fields, verb: "Continue", again }, async (values) => {
     const [zones, keyNames, networks] = [values.zones, values.keys, values.networks].map(items);
     if (keyNames.length + networks.length === 0) throw new Error("Enter at least one TSIG key or source network.");
-    const grant = { verbs: [values.verb], zones: await absolute(zones), keys: keyNames, networks };
+    const grant = { verbs: [values.verb], zones: zones.length > 0 ? await absolute(zones) : ["."], keys: keyNames, networks };
     const consequence = `${sentence(clients(grant))} will be able to ${values.verb.toLowerCase()} ${scope(grant)}.`;
     return (await confirmAccess(consequence)) && send("POST", "grants", grant);
   });

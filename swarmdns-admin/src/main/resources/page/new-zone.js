@@ -3,7 +3,8 @@
 
 import { convert, get, query, seesAll, send, zonePath } from "./api.js";
 import { warningsOf } from "./controls.js";
-import { choice, dialog, field, h, news, patiently, put } from "./dom.js";
+import { choice, dialog, field, h, news, patiently, put, STAY_OPEN } from "./dom.js";
+import { effectFields, overrides } from "./guards.js";
 import { bare, inView, items, splitZone, unicodeName } from "./words.js";
 
 /** Suggests the cluster's default name servers, or else those of the given zone. */
@@ -13,6 +14,18 @@ async function suggestion(model) {
   const apex = model ? (await get(`${zonePath(model)}/records${query({ owner: model })}`)).rrsets : [];
   const servers = apex.find(({ type }) => type === "NS")?.records ?? [];
   return { servers, origin: servers.length > 0 ? `Copied from ${unicodeName(bare(model))}.` : "" };
+}
+
+/** Sends the changeset, and again with overrides if guards refuse it and the user insists. */
+async function create(changeset) {
+  const [plan] = await send("POST", "changesets?dry_run", changeset);
+  const { effects } = plan.summary;
+  if (effects.refusals.length === 0) return send("POST", "changesets", changeset);
+  const override = await new Promise((resolve) => {
+    const box = dialog("Create the zone anyway?", effectFields(effects), "Create", (values) => resolve(overrides(values)));
+    box.addEventListener("close", () => resolve(undefined));
+  });
+  return override && send("POST", `changesets${query({ override })}`, changeset);
 }
 
 export const privacyField = () =>
@@ -64,9 +77,11 @@ export async function newZone(model, created, view) {
     if (missing) throw new Error(`${bare(missing)} is inside the new zone, so enter its IP addresses.`);
     const addressesOf = (name) => (inside.includes(name) ? items(values[name]) : []);
     const skeleton = { name_servers: name_servers.map((name) => ({ name, addresses: addressesOf(name) })) };
-    const zones = [{ origin: inView(zone, view), create: { skeleton }, private: Boolean(values.private) }];
+    const setup = { delegation: "IF_NEEDED" };
+    const zones = [{ origin: inView(zone, view), create: { skeleton }, private: Boolean(values.private), setup }];
     if (values.unsigned) zones[0].sign = false;
-    const result = await send("POST", "changesets", { zones });
+    const result = await create({ zones });
+    if (!result) return STAY_OPEN;
     warnings.push(...warningsOf({ ...result, warnings: result.warnings?.filter((each) => !each.informational) }));
     created(inView(zone, view));
     if (warnings.length > 0) dialog("Zone created with warnings", news(warnings));

@@ -23,7 +23,7 @@ const OPERATIONS = [
 
 /** @param {Requester} requester */
 export function clients({ keys, networks }) {
-  const source = networks.length > 0 ? `clients in ${networks.join(", ")}` : "all clients";
+  const source = ["", "0.0.0.0/0,::/0"].includes(networks.join()) ? "all clients" : `clients in ${networks.join(", ")}`;
   return keys.length > 0 ? `${source} with the key ${keys.map(bare).join(" or ")}` : source;
 }
 

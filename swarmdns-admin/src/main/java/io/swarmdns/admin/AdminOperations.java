@@ -118,7 +118,7 @@ record AdminOperations(
         .previewIf(ApplySettingsRequest::getDryRun)
         .catchUpIf(_ -> true)
         .http(
-            "PUT settings?dry_run&prune&prune_scope&expected_state&comment",
+            "PUT settings?dry_run&prune&prune_scope&expected_state&comment&override",
             "Makes the cluster match the declared settings");
     rows.unary(AdminGrpc.getUnreserveZoneMethod(), MANAGE, declarations::unreserve)
         .catchUpIf(_ -> true)
@@ -346,7 +346,10 @@ record AdminOperations(
         .http("POST hmac-md5", "Allows or denies TSIG keys with hmac-md5");
 
     var grants = new GrantHandler(context);
-    rows.unary(AdminGrpc.getAddGrantMethod(), MANAGE, grants::add).httpAt("POST grants");
+    rows.unary(AdminGrpc.getAddGrantMethod(), MANAGE, grants::add)
+        .http(
+            "POST grants?strict 201",
+            "Adds a grant for queries, zone transfers, NOTIFY or dynamic updates. For all zones, list '.'; for anybody, list the networks 0.0.0.0/0 and ::/0");
     rows.unary(AdminGrpc.getListGrantsMethod(), READ, (_, _) -> grants.list())
         .http("GET grants", "Lists the grants for zone transfers, NOTIFY and dynamic updates");
     rows.unary(AdminGrpc.getRemoveGrantsMethod(), MANAGE, grants::remove)

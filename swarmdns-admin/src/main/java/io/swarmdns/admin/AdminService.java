@@ -31,7 +31,7 @@ public final class AdminService implements BindableService {
     this.context = context;
 
     operations = new OperationTable(context);
-    groups = new GroupHandlerRegistry(context, operations.calls());
+    groups = new GroupHandlerRegistry(context, operations.calls(), this);
     context.state().setGuardServices(new NodeGuardServices(context, groups.lookups()));
     var moves = new ZoneMoveHandler(context, groups, components.leaders(), components.events());
     moves.job().start();

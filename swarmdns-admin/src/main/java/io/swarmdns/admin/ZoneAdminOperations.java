@@ -38,6 +38,7 @@ import io.swarmdns.admin.zone.batch.BatchHandler;
 import io.swarmdns.admin.zone.batch.BatchItemHandler;
 import io.swarmdns.admin.zone.imports.ImportHandler;
 import io.swarmdns.admin.zone.plan.PlanUpload;
+import io.swarmdns.admin.zone.setup.ZoneCreation;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.CheckSigningRequest;
 import io.swarmdns.proto.CheckZoneRequest;
@@ -232,9 +233,14 @@ record ZoneAdminOperations(
 
   private void addPrimaryServers() {
     var primaries = new PrimaryServerHandler(context);
-    rows.unary(AdminGrpc.getFollowPrimariesMethod(), MANAGE, primaries::follow)
+    rows.unary(
+            AdminGrpc.getFollowPrimariesMethod(),
+            MANAGE,
+            (actor, request) ->
+                primaries.follow(
+                    actor, request, new ZoneCreation(context, service, actor).ofSecondary(request)))
         .http(
-            "POST zones/{zone}/follow",
+            "POST zones/{zone}/follow?override",
             "Creates a secondary zone, or sets a zone's primary servers");
     rows.unary(AdminGrpc.getRefreshZoneMethod(), EDIT, primaries::refresh)
         .http("POST zones/{zone}/refresh", "Queries a zone's primary servers now");

@@ -142,22 +142,29 @@ public final class ApplyCommand extends PreviewCommand {
               + YamlWriter.VERSION
               + "'");
     }
-    if (privacy.isGiven() && !selection.settings().isEmpty()) {
+    if ((privacy.isGiven() || privacy.setup().getPublic()) && !selection.settings().isEmpty()) {
       throw CommandFailure.usage(
-          "--private does not apply to settings files; declare 'private: true' for each zone");
+          "--%s does not apply to settings files; declare 'private: %s' for each zone"
+              .formatted(privacy.isGiven() ? "private" : "public", privacy.isGiven()));
     }
     return previewAndFinish(session, selection);
   }
 
   @Override
   ImportHeader.Builder header(ZoneFile file) {
-    return placement.applyTo(edit.header(file.zone(), file.name())).setPrivate(privacy.isGiven());
+    return placement
+        .applyTo(edit.header(file.zone(), file.name()))
+        .setPrivate(privacy.isGiven())
+        .setSetup(privacy.setup());
   }
 
   @Override
   ApplySettingsRequest.Builder settingsRequest() {
     var request =
-        ApplySettingsRequest.newBuilder().setWait(edit.level()).setComment(edit.comment());
+        ApplySettingsRequest.newBuilder()
+            .setWait(edit.level())
+            .setComment(edit.comment())
+            .addAllOverride(edit.overrides());
     var placed = placement.applyTo(ImportHeader.newBuilder());
     return placed.hasGroup() ? request.setGroup(placed.getGroup()) : request;
   }

@@ -68,7 +68,9 @@ public final class DiffCommand extends PreviewCommand {
 
   @Override
   ApplySettingsRequest.Builder settingsRequest() {
-    return ApplySettingsRequest.newBuilder().setSecretsOptional(true);
+    return ApplySettingsRequest.newBuilder()
+        .setSecretsOptional(true)
+        .addAllOverride(override.guards());
   }
 
   @Override

@@ -92,6 +92,7 @@ public final class PlannedSettings {
     header.putAllPlannedDelegations(delegations.getOrDefault(zone, Map.of()));
     if (declared.hasPrivate()) {
       header.setPlannedPrivate(declared.getPrivate()).setPrivate(declared.getPrivate());
+      header.getSetupBuilder().setPublic(!declared.getPrivate());
     }
     // A declared `signed: true` takes effect after the import, with its own policy.
     if (declared.hasSigned()

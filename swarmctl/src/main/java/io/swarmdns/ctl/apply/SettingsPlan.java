@@ -115,7 +115,7 @@ public final class SettingsPlan {
       session.print("secrets not compared, because that requires the level owner");
     }
     reportUnpruned();
-    plan.getWarningsList().forEach(session::warn);
+    session.warn(plan.getDiagnosticsList(), "");
   }
 
   /// This warning does not count for `--strict`, so that pipelines without `manages` keep working.

@@ -161,7 +161,11 @@ public final class CatalogCommand extends CommandGroup {
 
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException {
-      var source = primaries.request(session, zone.id()).setPrivate(privacy.isGiven());
+      var source =
+          primaries
+              .request(session, zone.id())
+              .setPrivate(privacy.isGiven())
+              .setSetup(privacy.setup());
       var request = FollowCatalogRequest.newBuilder().setSource(source).build();
       session.cluster().call(admin -> admin.followCatalog(request));
       var catalog = zone.request();

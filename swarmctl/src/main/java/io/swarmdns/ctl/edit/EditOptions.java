@@ -75,6 +75,7 @@ public final class EditOptions {
   @Mixin private OverrideOption override = new OverrideOption();
 
   private boolean hasReportedComment;
+  private boolean takesOverride;
 
   @Spec private @Nullable CommandSpec self;
 
@@ -94,13 +95,21 @@ public final class EditOptions {
     return checkUnsupportedExceptDryRun(reason);
   }
 
+  /// Declares that the command passes [#overrides] to the node, even if it submits no edit.
+  public EditOptions takingOverride() {
+    takesOverride = true;
+    return this;
+  }
+
   /// Like [#checkUnsupported], for a command that has a preview.
   public List<String> checkUnsupportedExceptDryRun(String reason) {
     var parsed = Objects.requireNonNull(command).commandLine().getParseResult();
     var warnings = new ArrayList<String>();
     for (var option : Objects.requireNonNull(self).options()) {
       var name = option.longestName();
-      if (parsed.hasMatchedOption(name) && !name.equals("--dry-run")) {
+      if (parsed.hasMatchedOption(name)
+          && !name.equals("--dry-run")
+          && !(takesOverride && name.equals("--override"))) {
         if (List.of("--if-serial", "--strict").contains(name)) {
           throw CommandFailure.usage(name + " " + reason);
         }
@@ -117,6 +126,10 @@ public final class EditOptions {
       session.note(
           "--comment was not stored, because it describes a change in the zone's history and the zone did not change; to comment on a record, use swarmctl record comment");
     }
+  }
+
+  public List<String> overrides() {
+    return override.guards();
   }
 
   public boolean dryRun() {

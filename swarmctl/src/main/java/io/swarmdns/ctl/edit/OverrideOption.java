@@ -15,7 +15,7 @@ public final class OverrideOption {
       split = ",",
       converter = GuardConverter.class,
       description =
-          "Apply this change although the guard in-use, mass-deletion or locked refuses it; may be repeated. --yes does not imply this.")
+          "Apply this change although this guard refuses it: loss, exposure, outage, guess, in-use, mass-deletion or locked; may be repeated. --yes does not imply this.")
   private List<String> guards = List.of();
 
   public List<String> guards() {
@@ -27,9 +27,12 @@ public final class OverrideOption {
     @Override
     public String convert(@Nullable String text) {
       var name = String.valueOf(text).strip().toLowerCase(Locale.ROOT).replace('_', '-');
-      if (!List.of("in-use", "mass-deletion", "locked").contains(name)) {
+      if (!List.of("loss", "exposure", "outage", "guess", "in-use", "mass-deletion", "locked")
+          .contains(name)) {
         throw new TypeConversionException(
-            "'" + text + "' is not a guard; use in-use, mass-deletion or locked");
+            "'"
+                + text
+                + "' is not a guard; use loss, exposure, outage, guess, in-use, mass-deletion or locked");
       }
       return name;
     }

@@ -1,8 +1,10 @@
 package io.swarmdns.ctl.edit;
 
+import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.proto.ZoneSetup;
 import picocli.CommandLine.Option;
 
-/// The `--private` option of the commands that create zones.
+/// The options `--private` and `--public` of the commands that create zones.
 public final class PrivateOption {
   @Option(
       names = "--private",
@@ -11,7 +13,20 @@ public final class PrivateOption {
               + " grant query. An existing zone must already be private.")
   private boolean isPrivate;
 
+  @Option(
+      names = "--public",
+      description = "Create the zone as public, although it is below a private zone.")
+  private boolean isPublic;
+
+  /// Returns whether the zone is to be private.
   public boolean isGiven() {
     return isPrivate;
+  }
+
+  public ZoneSetup.Builder setup() {
+    if (isPrivate && isPublic) {
+      throw CommandFailure.usage("--private and --public cannot be used together");
+    }
+    return ZoneSetup.newBuilder().setPublic(isPublic);
   }
 }

@@ -37,6 +37,7 @@ final class YamlKeys {
       DeclaredZone protection=*
       DeclaredPrimaries source=*
       FollowPrimariesRequest addresses=from update_keys=forward-updates trust=* origin= must_be_new= group= private=
+      FollowPrimariesRequest setup= override=
       PtrSources zones=from
       """;
 

@@ -19,16 +19,23 @@ record DelegationCall(CommandSession session, String zone) {
     return session.cluster().call(admin -> admin.changeDelegation(message));
   }
 
-  /// Fails if a zone that is about to be created could not be delegated.
-  void checkNewZone(PrivateOption privacy) throws InterruptedException {
-    var _ = send(forNewZone(privacy));
+  /// Waits for the delegation of a zone that was just created. The creation has shown the warnings.
+  void awaitNewZone() throws InterruptedException {
+    var request = DelegationChange.newBuilder().setDelegate(true);
+    session.print(
+        Printable.of(summary(request, send(request).toBuilder().setChanged(true).build())));
   }
 
   /// Previews the change of the parent zone that follows the planned creation of this zone.
   Consumer<JsonOutput> previewNewZone(PrivateOption privacy, PlanSummary creation)
       throws InterruptedException {
-    var request = forNewZone(privacy).addAllPlannedRrsets(creation.getDelegationRrsetsList());
-    var reply = send(request);
+    var request =
+        DelegationChange.newBuilder()
+            .setDelegate(true)
+            .setDryRun(true)
+            .setPlannedPrivate(privacy.isGiven())
+            .addAllPlannedRrsets(creation.getDelegationRrsetsList());
+    var reply = send(request).toBuilder().clearWarnings().build();
     if (reply.getRemovedCount() + reply.getAddedCount() > 0) {
       session.print(Printable.of("in the parent zone " + reply.getParent() + ":"));
     }
@@ -37,13 +44,6 @@ record DelegationCall(CommandSession session, String zone) {
         json.field("parent", reply.getParent())
             .field("parent_removed", List.copyOf(reply.getRemovedList()))
             .field("parent_added", List.copyOf(reply.getAddedList()));
-  }
-
-  private static DelegationChange.Builder forNewZone(PrivateOption privacy) {
-    return DelegationChange.newBuilder()
-        .setDelegate(true)
-        .setDryRun(true)
-        .setPlannedPrivate(privacy.isGiven());
   }
 
   /// Changes the setting, and prints the result as text.

@@ -58,7 +58,8 @@ final class ZoneCopyCommand extends SwarmCommand {
         edit.header(target, "copy of " + source)
             .setCopyOf(source)
             .setMustBeNew(true)
-            .setPrivate(privacy.isGiven());
+            .setPrivate(privacy.isGiven())
+            .setSetup(privacy.setup());
     noSign.applyTo(header);
     return GeneratedImportCall.run(session, edit, placement.applyTo(header).build());
   }

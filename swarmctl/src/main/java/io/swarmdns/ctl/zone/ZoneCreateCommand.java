@@ -13,12 +13,12 @@ import io.swarmdns.ctl.edit.ZoneReader;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.typed.ZoneOrigins;
-import io.swarmdns.proto.DelegationChange;
 import io.swarmdns.proto.ProtectionChange;
 import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZonePrivacyRequest;
+import io.swarmdns.proto.ZoneSetup;
 import io.swarmdns.proto.ZoneSkeleton;
 import io.swarmdns.proto.ZoneText;
 import io.swarmdns.system.ShellCommand;
@@ -27,7 +27,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -96,18 +95,20 @@ final class ZoneCreateCommand extends SwarmCommand {
               + " To convert an existing zone, see swarmctl zone import --overlay.")
   private boolean overlay;
 
-  @Option(names = "--sign", description = "Then enable DNSSEC, as swarmctl zone sign does.")
+  @Option(names = "--sign", description = "Enable DNSSEC, as swarmctl zone sign does.")
   private boolean sign;
 
   @Option(
       names = "--delegate",
+      negatable = true,
       description =
-          "Then maintain the NS, glue and DS records in the parent zone, as swarmctl zone set --delegate does.")
-  private boolean delegate;
+          "Maintain the NS, glue and DS records in the parent zone, as swarmctl zone set --delegate does."
+              + " Default: only for a public primary zone whose signed parent has no NS records for it.")
+  private @Nullable Boolean delegate;
 
   @Option(
       names = "--protect",
-      description = "Then enable the change guards, as swarmctl zone set --protect does.")
+      description = "Enable the change guards, as swarmctl zone set --protect does.")
   private boolean protect;
 
   private List<String> warnings = List.of();
@@ -132,8 +133,9 @@ final class ZoneCreateCommand extends SwarmCommand {
     }
     if (primaries.areGiven()) {
       warnings =
-          edit.checkUnsupported(
-              "cannot be used with --from: the zone is created by a transfer from the primary server");
+          edit.takingOverride()
+              .checkUnsupported(
+                  "cannot be used with --from: the zone is created by a transfer from the primary server");
     }
     if (edit.ifSerial() != null) {
       throw CommandFailure.usage("--if-serial cannot be used when creating a zone");
@@ -144,7 +146,7 @@ final class ZoneCreateCommand extends SwarmCommand {
     if (sign) {
       throw CommandFailure.usage("--overlay cannot be used with --sign; sign the base zone");
     }
-    if (delegate) {
+    if (delegates()) {
       throw CommandFailure.usage(
           "--overlay cannot be used with --delegate; delegate the base zone");
     }
@@ -164,26 +166,30 @@ final class ZoneCreateCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     warnings.forEach(session::warn);
-    if (delegate) {
-      new DelegationCall(session, zone.id()).checkNewZone(privacy);
-    }
     var code = createZone(session);
-    if (!sign && !protect && !delegate) {
-      return code;
-    }
-    if (code.isCommitted() && !edit.dryRun()) {
-      setUp(session);
-    } else if (!code.isCommitted()) {
-      session.note(
-          "--delegate, --sign and --protect apply only after the zone has been created, and were skipped");
-    } else if (sign || protect) {
-      session.note(
-          "--sign and --protect apply only after the zone has been created, and are not previewed");
+    if ((sign || protect || delegates()) && code.isCommitted() && !edit.dryRun()) {
+      awaitSetup(session);
     }
     return code;
   }
 
-  private void setUp(CommandSession session) throws InterruptedException {
+  private boolean delegates() {
+    return Boolean.TRUE.equals(delegate);
+  }
+
+  private ZoneSetup.Builder setup() {
+    var setup = privacy.setup().setProtect(protect).setSign(sign && !primaries.areGiven());
+    if (delegate == null) {
+      return overlay || primaries.areGiven()
+          ? setup
+          : setup.setDelegation(ZoneSetup.Delegation.IF_NEEDED);
+    }
+    return delegate ? setup.setDelegation(ZoneSetup.Delegation.REQUIRED) : setup;
+  }
+
+  /// The cluster applies the settings even if this command ends. Each call returns as soon as its
+  /// setting is in effect.
+  private void awaitSetup(CommandSession session) throws InterruptedException {
     String id = zone.id();
     try {
       // The contacted node can apply the creation later than the leader; a current read waits for
@@ -191,9 +197,8 @@ final class ZoneCreateCommand extends SwarmCommand {
       var _ =
           new ZoneReader(session, id)
               .rrsets(ReadZoneRequest.newBuilder().setCurrent(true).setLimit(0), _ -> false);
-      if (delegate) {
-        var _ =
-            new DelegationCall(session, id).run(DelegationChange.newBuilder().setDelegate(true));
+      if (delegates()) {
+        new DelegationCall(session, id).awaitNewZone();
       }
       if (protect) {
         var request = ProtectionChange.newBuilder().setOrigin(id).setProtect(true).build();
@@ -213,13 +218,13 @@ final class ZoneCreateCommand extends SwarmCommand {
             .forEach(session::warn);
         session.print(
             "DNSSEC is enabled; for the %s, see: swarmctl dnssec status "
-                    .formatted(delegate ? "next steps" : "DS record")
+                    .formatted(delegates() ? "next steps" : "DS record")
                 + ShellCommand.word(id));
       }
     } catch (CommandFailure e) {
       session.note(
-          "the zone was created, but its setup is incomplete; run:"
-              + (delegate ? " swarmctl zone set " + ShellCommand.word(id) + " --delegate;" : "")
+          "the zone was created, but its setup may be incomplete; run:"
+              + (delegates() ? " swarmctl zone set " + ShellCommand.word(id) + " --delegate;" : "")
               + (protect ? " swarmctl zone set " + ShellCommand.word(id) + " --protect;" : "")
               + (sign ? " swarmctl zone sign " + ShellCommand.word(id) : ""));
       throw e;
@@ -235,7 +240,7 @@ final class ZoneCreateCommand extends SwarmCommand {
     }
     if (file != null) {
       return ZoneImportCommand.forNewZone(edit, placement, privacy, noSign)
-          .withPlannedDelegations(delegate ? Map.of(zone.id(), true) : Map.of())
+          .withSetup(setup().build())
           .withFollowUp(followUp(session))
           .importFile(session, ZoneFileArguments.of(file, zone.id(), zone.view()));
     }
@@ -252,14 +257,12 @@ final class ZoneCreateCommand extends SwarmCommand {
       skeleton.setContact(NameInput.absolute(names.mailbox(contact), names.zone()));
     }
     var text = ZoneText.newBuilder().setSkeleton(skeleton);
-    return create(
-        session,
-        placement.applyTo(ZoneEdit.newBuilder().setCreate(text).setPlannedDelegation(delegate)));
+    return create(session, placement.applyTo(ZoneEdit.newBuilder().setCreate(text)));
   }
 
   private ExitCode create(CommandSession session, ZoneEdit.Builder creation)
       throws InterruptedException {
-    creation.setOrigin(zone.id()).setPrivate(privacy.isGiven());
+    creation.setOrigin(zone.id()).setPrivate(privacy.isGiven()).setSetup(setup());
     noSign.applyTo(creation);
     var changeset = edit.changeset(zone.id()).addZones(creation).build();
     return new EditRunner(session, edit, "")
@@ -268,7 +271,7 @@ final class ZoneCreateCommand extends SwarmCommand {
   }
 
   private EditRunner.FollowUp followUp(CommandSession session) {
-    return delegate
+    return delegates()
         ? creation -> new DelegationCall(session, zone.id()).previewNewZone(privacy, creation)
         : EditRunner.FollowUp.NONE;
   }
@@ -278,6 +281,8 @@ final class ZoneCreateCommand extends SwarmCommand {
         placement
             .applyTo(primaries.request(session, zone.id()))
             .setMustBeNew(true)
+            .setSetup(setup())
+            .addAllOverride(edit.overrides())
             .setPrivate(privacy.isGiven())
             .build();
     var code =

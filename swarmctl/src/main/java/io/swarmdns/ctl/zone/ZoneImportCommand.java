@@ -24,11 +24,11 @@ import io.swarmdns.ctl.steer.ChangeTypesOption;
 import io.swarmdns.ctl.steer.SteeringFiles;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.ZoneEdit;
+import io.swarmdns.proto.ZoneSetup;
 import io.swarmdns.zone.text.ZoneFileNames;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -58,7 +58,7 @@ final class ZoneImportCommand extends SwarmCommand {
   @Mixin private PlacementOption placement = new PlacementOption();
   @Mixin private ZoneFileOptions fileOptions = new ZoneFileOptions();
 
-  private Map<String, Boolean> plannedDelegations = Map.of();
+  private ZoneSetup setup = ZoneSetup.getDefaultInstance();
   private EditRunner.FollowUp followUp = EditRunner.FollowUp.NONE;
 
   @Mixin private PrivateOption privacy = new PrivateOption();
@@ -134,9 +134,8 @@ final class ZoneImportCommand extends SwarmCommand {
     return command;
   }
 
-  /// Tells the node about the delegations that follow the import, so that it does not miss them.
-  ZoneImportCommand withPlannedDelegations(Map<String, Boolean> delegations) {
-    plannedDelegations = delegations;
+  ZoneImportCommand withSetup(ZoneSetup settings) {
+    setup = settings;
     return this;
   }
 
@@ -164,7 +163,7 @@ final class ZoneImportCommand extends SwarmCommand {
       var header =
           edit.header(file.zone(), file.name())
               .addAllPlannedSteering(steering.plannedRecords(file.zone()))
-              .putAllPlannedDelegations(plannedDelegations)
+              .setSetup(privacy.setup().mergeFrom(setup))
               .setMustBeNew(mustBeNew)
               .setOverlay(overlay)
               .setPrivate(privacy.isGiven());

@@ -3,7 +3,7 @@ package io.swarmdns.admin.acme;
 import io.grpc.Status;
 import io.swarmdns.admin.check.ClusterRecords;
 import io.swarmdns.admin.rpc.AdminContext;
-import io.swarmdns.authority.settings.Guard;
+import io.swarmdns.authority.finding.Guard;
 import io.swarmdns.authority.state.ChangeSources;
 import io.swarmdns.authority.submit.Refusals;
 import io.swarmdns.authority.submit.SettingsWriter;

@@ -102,7 +102,7 @@ record ClusterDeclarations(Draft draft, GroupHandlerRegistry groups) {
         catalog -> {
           var id = Arguments.zone(catalog.getOrigin());
           if (draft.claim(Settings.key(Kind.OFFERED_CATALOG, id.toString())).isEmpty()) {
-            draft.newZones.put(id, false);
+            draft.newZones.add(id);
           }
           draft.apply(catalogs.offering(draft.now(), id, catalog));
         });

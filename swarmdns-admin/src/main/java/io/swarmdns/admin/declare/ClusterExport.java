@@ -2,6 +2,7 @@ package io.swarmdns.admin.declare;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.finding.FindingCode;
+import io.swarmdns.authority.guard.HarmRules;
 import io.swarmdns.authority.settings.DefaultSigning;
 import io.swarmdns.authority.settings.SettingKind;
 import io.swarmdns.authority.settings.SettingKinds;
@@ -74,7 +75,7 @@ record ClusterExport(
         .forEach(pool ->
             pool.getPoolBuilder().getTargetsBuilderList().forEach(TargetSpec.Builder::clearState));
     for (var id : zones.keySet()) {
-      var zone = withChoiceOfSigning(zone(id));
+      var zone = withChoiceOfSigning(withChoiceOfPrivacy(zone(id)));
       if (zone.getAllFields().size() > 1) {
         all.addZones(zone);
       }
@@ -99,6 +100,18 @@ record ClusterExport(
                           + " has DNSSEC parameters or keys outside any policy; only a backup contains them")));
     }
     return reply;
+  }
+
+  /// Without `private: false`, another cluster would refuse a public zone below a private zone.
+  private DeclaredZone withChoiceOfPrivacy(DeclaredZone zone) {
+    boolean needsChoice =
+        !zone.getPrivate()
+            && HarmRules.publicBelowPrivate(
+                    ZoneId.parse(zone.getName()),
+                    id -> zones.containsKey(id.toString()),
+                    settings::isPrivate)
+                .isPresent();
+    return needsChoice ? zone.toBuilder().setPrivate(false).build() : zone;
   }
 
   /// Without `signed: false`, the defaults would sign an unsigned zone in another cluster.

@@ -11,10 +11,10 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.admin.steer.SteeringUsesHandler;
-import io.swarmdns.admin.view.ViewHandler;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
 import io.swarmdns.admin.zone.ZoneListHandler;
 import io.swarmdns.authority.edit.ChangesetParser;
+import io.swarmdns.authority.finding.Overrides;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.proto.AdminPolicy.Level;
@@ -106,7 +106,10 @@ public record DeclarationHandler(
     if (request.getDryRun()) {
       return reply.build();
     }
-    var commented = Context.current().withValue(SettingsWriter.COMMENT, request.getComment());
+    var commented =
+        Context.current()
+            .withValue(
+                SettingsWriter.COMMENT, Overrides.marked(request.getComment(), draft.overridden));
     var outer = commented.attach();
     try (var admin = AdminChannel.ofCurrentCaller(service, context.workers())) {
       execution.run(admin.stub());
@@ -122,10 +125,6 @@ public record DeclarationHandler(
               .awaitAll(context.state().position().index(), LIVE_TIMEOUT_MILLIS));
     }
     if (!draft.precedesImports()) {
-      new ViewHandler(context)
-          .list()
-          .getViewsList()
-          .forEach(view -> draft.warnOfResult(view.getDiagnosticsList()));
       draft.warnOfResult(new ViewWarnings(context).ofSettingsSince(List.of()));
     }
     return reply
@@ -164,6 +163,7 @@ public record DeclarationHandler(
       throw Arguments.invalid(
           "the comment is longer than " + ChangesetParser.COMMENT_LENGTH_MAX + " characters");
     }
+    var _ = Arguments.guards(request.getOverrideList());
     boolean namesZones =
         request.getSettings().getManagesCount() > 0
             || request.getSettings().getZonesCount() + request.getZoneFilesCount() > 0
@@ -179,6 +179,9 @@ public record DeclarationHandler(
     new ZoneDeclarations(draft, new ClusterExport(draft.before, zones)).add();
     access.checkResult();
     new ScopeCheck(draft, zones.keySet(), uses).run();
+    if (draft.reply.getErrorsCount() == 0) {
+      draft.runChecks();
+    }
     DraftPreview.add(draft);
     return draft;
   }

@@ -2,11 +2,15 @@ package io.swarmdns.admin.declare;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.swarmdns.admin.finding.setting.SettingChecks;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.ApiKeys;
 import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.finding.FindingMessages;
+import io.swarmdns.authority.finding.Guard;
+import io.swarmdns.authority.finding.Overrides;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.settings.SettingsValidator;
 import io.swarmdns.authority.submit.ZoneLocator;
@@ -24,7 +28,9 @@ import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -52,9 +58,16 @@ final class Draft {
   final ApplySettingsReply.Builder reply = ApplySettingsReply.newBuilder();
   final List<Call> calls = new ArrayList<>();
 
-  /// The zones that the request or its zone files create, and whether each is private.
-  final Map<ZoneId, Boolean> newZones = new HashMap<>();
+  /// The zones that the request or its zone files create.
+  final Set<ZoneId> newZones = new HashSet<>();
 
+  /// The guards that would refuse the request without its overrides.
+  final Set<Guard> overridden = EnumSet.noneOf(Guard.class);
+
+  /// The settings that the calls or the imports will store.
+  private final SettingsChange.Builder later = SettingsChange.newBuilder();
+
+  private final Set<TextProblem> reported = new HashSet<>();
   private final Set<SettingKey> written = new LinkedHashSet<>();
   private final Map<SettingKey, Position> declared = new HashMap<>();
   private Position position = new Position("", 0);
@@ -151,6 +164,54 @@ final class Draft {
 
   void remove(Setting setting) {
     apply(SettingsChange.newBuilder().addRemove(setting.getKey()));
+  }
+
+  /// Tells the checks about a setting that a call or an import will store.
+  void expect(Setting setting) {
+    later.addSet(setting);
+  }
+
+  /// Adds a finding about the current declaration, which is an error if a guard refuses it.
+  void report(TextProblem finding) {
+    if (finding.getGuard().isEmpty()) {
+      reported.add(finding);
+      reply.addDiagnostics(finding);
+      return;
+    }
+    overridden.add(Guard.parse(finding.getGuard()));
+    var overrides = new Overrides(Arguments.guards(request.getOverrideList()));
+    for (var refusal : overrides.refusals(List.of(finding))) {
+      var problem = FindingMessages.of(refusal);
+      reply.addDiagnostics(problem);
+      error(position.list, position.index, FindingMessages.text(problem));
+    }
+  }
+
+  void warn(String message) {
+    report(FindingCode.SETTINGS.of(message));
+  }
+
+  /// Runs the checks that single requests get, once the draft is complete and valid.
+  void runChecks() {
+    var changed = new LinkedHashSet<SettingKey>();
+    differences().forEach(each -> changed.add(each.key()));
+    Settings.keys(later.build()).forEach(changed::add);
+    var after = now.with(later.build());
+    var checks = new SettingChecks(context, actor, before, after, newZones);
+    for (var key : changed) {
+      position = declared.getOrDefault(key, new Position("", 0));
+      var grant = after.byKey().getOrDefault(key, SettingDifference.ABSENT).getGrant();
+      var prefix =
+          key.getKind() == Kind.GRANT
+              ? "new grant for %s: "
+                  .formatted(grant.getZonesCount() == 0 ? "all zones" : grant.getZones(0))
+              : "";
+      checks
+          .of(key)
+          .forEach(it -> report(it.toBuilder().setMessage(prefix + it.getMessage()).build()));
+    }
+    position = new Position("", 0);
+    checks.ofInteractions(changed).forEach(this::report);
   }
 
   /// Protects a setting from pruning.
@@ -252,7 +313,8 @@ final class Draft {
 
   /// Reports warnings about the state after the changes.
   void warnOfResult(List<TextProblem> findings) {
-    findings.forEach(
-        each -> reply.addDiagnostics(each).addResultWarnings(FindingMessages.text(each)));
+    findings.stream()
+        .filter(each -> !reported.contains(each))
+        .forEach(each -> reply.addDiagnostics(each).addResultWarnings(FindingMessages.text(each)));
   }
 }

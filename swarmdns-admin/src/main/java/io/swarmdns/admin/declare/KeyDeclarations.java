@@ -170,8 +170,7 @@ record KeyDeclarations(Draft draft) {
       draft.requireClusterManager();
     }
     if (key.getExpiresMillis() != 0 && key.getExpiresMillis() <= draft.context.clock().millis()) {
-      draft.reply.addDiagnostics(
-          FindingCode.SETTINGS.of(SettingDifference.subject(id) + " has already expired"));
+      draft.warn(SettingDifference.subject(id) + " has already expired");
     }
     draft.set(Setting.newBuilder().setKey(id).setApiKey(key));
   }
@@ -184,14 +183,19 @@ record KeyDeclarations(Draft draft) {
       throw Arguments.invalid(
           "the secret of an API key must be 'swk' followed by 28 random letters and digits, or a hash from an export");
     }
+    var hash = ApiKeys.hash(secret);
+    var stored = draft.before.byKey().getOrDefault(id, SettingDifference.ABSENT).getApiKey();
     if (secret.chars().distinct().count() < DISTINCT_CHARACTERS_MIN) {
-      draft.reply.addDiagnostics(
-          FindingCode.SETTINGS.of(
-              "the secret of "
-                  + SettingDifference.subject(id)
-                  + " is not random, so it can be guessed"));
+      var message =
+          "the secret of " + SettingDifference.subject(id) + " is not random, so it can be guessed";
+      draft.report(
+          stored.getSecretHash().equals(hash)
+              ? FindingCode.SETTINGS.of(message)
+              : FindingCode.WEAK_SECRET.of(message).toBuilder()
+                  .setAdvice("generate it from random letters and digits")
+                  .build());
     }
-    return ApiKeys.hash(secret);
+    return hash;
   }
 
   private void revoke(Setting key) {

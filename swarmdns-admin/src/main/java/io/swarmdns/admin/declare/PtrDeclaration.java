@@ -3,7 +3,6 @@ package io.swarmdns.admin.declare;
 import io.swarmdns.admin.declare.Draft.Phase;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.GrantValidator;
-import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.proto.Declarations;
 import io.swarmdns.proto.DeclaredZone;
 import io.swarmdns.proto.PtrSources;
@@ -59,9 +58,8 @@ record PtrDeclaration(ZoneDeclarations all, ZoneId id, DeclaredZone wanted, Decl
           !source.isInDefaultView() && !source.view().equals(id.view()),
           "the names of " + source + " can only appear in a reverse zone of the same view");
       if (!all.willExist(source)) {
-        all.draft.reply.addDiagnostics(
-            FindingCode.SETTINGS.of(
-                "%s follows the addresses of %s, which does not exist".formatted(id, source)));
+        all.draft.warn(
+            "%s follows the addresses of %s, which does not exist".formatted(id, source));
       }
     }
   }

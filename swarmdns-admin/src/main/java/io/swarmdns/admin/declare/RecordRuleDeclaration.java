@@ -6,7 +6,6 @@ import io.swarmdns.admin.guard.ProtectionHandler;
 import io.swarmdns.admin.guard.ProtectionValidator;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
-import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.proto.DeclaredZone;
 import io.swarmdns.proto.IgnoredRecords;
 import io.swarmdns.proto.Setting;
@@ -15,7 +14,6 @@ import io.swarmdns.proto.ZoneProtection;
 import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// Adds the rules for the records of one zone to a draft: its protection and its ignore patterns.
 final class RecordRuleDeclaration {
@@ -58,22 +56,9 @@ final class RecordRuleDeclaration {
           "zone %s: the zone is served directly from a file on the node; first run swarmctl zone release %1$s"
               .formatted(ShellCommand.word(id)));
     }
-    // A zone keeps its locks when it becomes a secondary zone, so an export can have them.
-    if (next.getLocksCount() > old.getLocksCount()
-        && (wanted.hasPrimaries() || all.info(id).getPrimariesCount() > 0)) {
-      draft.reply.addDiagnostics(
-          FindingCode.SETTINGS.of(
-              "the locks of the secondary zone %s have no effect until the zone is released"
-                  .formatted(id)));
-    }
     var setting = new ProtectionValidator(draft.now(), id).setting(next).build();
     var after = setting.getZoneProtection();
-    Stream.concat(after.getExemptApiKeysList().stream(), after.getControllerApiKeysList().stream())
-        .filter(name -> draft.now().get(Kind.API_KEY, name).isEmpty())
-        .forEach(name ->
-            draft.reply.addDiagnostics(
-                FindingCode.SETTINGS.of(
-                    "zone %s exempts the API key %s, which does not exist".formatted(id, name))));
+    draft.expect(setting);
     if (!exists) {
       storeAfterCreation(setting);
       return;

@@ -15,6 +15,7 @@ import io.swarmdns.proto.FollowCatalogRequest;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PtrSources;
 import io.swarmdns.proto.TextProblem;
+import io.swarmdns.proto.ZoneSetup;
 import io.swarmdns.zone.name.ZoneId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,6 +46,7 @@ final class ZoneCalls {
         primaries.getSource().toBuilder()
             .setOrigin(zone.getName())
             .setPrivate(zone.getPrivate())
+            .setSetup(ZoneSetup.newBuilder().setPublic(true)) // The draft has judged the privacy.
             .setMustBeNew(true)
             .build();
     if (!primaries.getCompareWith().isEmpty()) {

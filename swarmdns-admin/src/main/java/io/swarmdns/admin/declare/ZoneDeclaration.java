@@ -11,6 +11,7 @@ import io.swarmdns.admin.zone.MetadataHandler;
 import io.swarmdns.authority.dnssec.CdsMetadata;
 import io.swarmdns.authority.dnssec.operator.SigningPolicyCheck;
 import io.swarmdns.authority.finding.FindingCode;
+import io.swarmdns.authority.guard.HarmRules;
 import io.swarmdns.authority.settings.MetadataEntries;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.settings.ZoneReservations;
@@ -68,8 +69,10 @@ final class ZoneDeclaration {
     checkSource();
     if (!exists) {
       ZoneListCheck.requireViews(draft.now(), List.of(id.toString()));
-      draft.newZones.put(id, all.willBePrivate(id));
-      if (!all.willBePrivate(id)) {
+      draft.newZones.add(id);
+      if (all.willBePrivate(id)) {
+        draft.expect(ZonePrivacy.setting(id));
+      } else {
         reportPublicZone();
       }
       if (all.willBePrivate(id) || !id.isInDefaultView()) {
@@ -122,26 +125,18 @@ final class ZoneDeclaration {
   }
 
   private void reportPublicZone() {
-    // Privacy does not pass from a zone to the zones below it.
-    var privateParent =
-        id.origin()
-            .upwards()
-            .flatMap(name -> Stream.of(id.withOrigin(name), ZoneId.of(name)))
-            .filter(all::willBePrivate)
-            .findFirst();
+    var harm = HarmRules.publicBelowPrivate(id, all::willExist, all::willBePrivate);
     // The previews of a secondary zone and of a catalog have their own marks.
-    if (file.getZoneIsNew() || privateParent.isPresent()) {
+    if (file.getZoneIsNew() || harm.isPresent()) {
       preview(zone(), zone().setPrivate(false))
           .setNote(
               "the new zone is public"
                   + (all.getsDeclaredDefaultSigning(id) ? ", and is signed by default" : ""))
           .setWidensAccess(true);
     }
-    if (privateParent.isPresent() && !wanted.hasPrivate()) {
-      draft.reply.addDiagnostics(
-          FindingCode.SETTINGS.of(
-              "the new zone %s is public, although %s is private; declare private: true or false"
-                  .formatted(id, privateParent.get())));
+    if (!wanted.hasPrivate() && !wanted.getPrimaries().getSource().getSetup().getPublic()) {
+      harm.ifPresent(
+          it -> draft.report(it.toBuilder().setAdvice("declare private: true or false").build()));
     }
   }
 
@@ -239,6 +234,10 @@ final class ZoneDeclaration {
         "compare-key requires compare-with");
     var source = new PrimaryServerHandler(draft.context).source(draft.now(), primaries.getSource());
     if (!exists) {
+      draft.expect(
+          SettingsChanges.setting(Kind.PRIMARY_SOURCE, id.toString())
+              .setPrimarySource(source)
+              .build());
       follow();
       preview(zone(), zone().setPrimaries(primaries))
           .setNote("the zone is created as a secondary zone")
@@ -354,10 +353,9 @@ final class ZoneDeclaration {
         .map(ZoneMetadata.Entry::getKind)
         .filter(MetadataRoutes::isIneffective)
         .forEach(kind ->
-            draft.reply.addDiagnostics(
-                FindingCode.SETTINGS.of(
-                    "zone %s: the metadata kind %s has no effect; check its spelling, or start it with X-"
-                        .formatted(id, kind))));
+            draft.warn(
+                "zone %s: the metadata kind %s has no effect; check its spelling, or start it with X-"
+                    .formatted(id, kind)));
     var cds = CdsMetadata.of(new MetadataEntries(after).all());
     if (!cds.equals(CdsMetadata.of(new MetadataEntries(before).all()))) {
       cds.requireValid(draft.now(), id);

@@ -2,9 +2,9 @@ package io.swarmdns.admin.doctor;
 
 import io.grpc.BindableService;
 import io.grpc.StatusRuntimeException;
-import io.swarmdns.admin.access.GrantAdvice;
 import io.swarmdns.admin.check.ClusterRecords;
 import io.swarmdns.admin.doctor.Checklist.Item;
+import io.swarmdns.admin.finding.setting.GrantAdvice;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminChannel;
 import io.swarmdns.admin.rpc.AdminContext;

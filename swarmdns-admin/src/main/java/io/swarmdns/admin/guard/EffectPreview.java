@@ -1,5 +1,6 @@
 package io.swarmdns.admin.guard;
 
+import io.swarmdns.admin.finding.change.HarmChecks;
 import io.swarmdns.admin.lookup.NameLookups;
 import io.swarmdns.admin.lookup.RemoteZoneReader;
 import io.swarmdns.admin.lookup.StoredNames;
@@ -12,21 +13,23 @@ import io.swarmdns.authority.edit.ChangesetRefused;
 import io.swarmdns.authority.edit.GuardedAuthors;
 import io.swarmdns.authority.edit.GuardedZones;
 import io.swarmdns.authority.finding.FindingCode;
+import io.swarmdns.authority.finding.Guard;
+import io.swarmdns.authority.finding.Overrides;
 import io.swarmdns.authority.guard.ChangeImpact;
 import io.swarmdns.authority.guard.EffectText;
 import io.swarmdns.authority.guard.GuardCheck;
-import io.swarmdns.authority.guard.GuardedAuthor;
 import io.swarmdns.authority.guard.ImpactAnalysis;
-import io.swarmdns.authority.settings.Guard;
 import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.GuardServices;
 import io.swarmdns.authority.state.GuardServices.Assessment;
+import io.swarmdns.authority.state.GuardedAuthor;
 import io.swarmdns.authority.state.PlannedZone;
 import io.swarmdns.authority.state.PlannedZone.Side;
 import io.swarmdns.authority.state.PlannedZones;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.authority.submit.Refusals;
+import io.swarmdns.authority.submit.ZoneImport;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.AnswerEffect;
 import io.swarmdns.proto.ChangeEffects;
@@ -53,6 +56,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -74,6 +78,8 @@ public final class EffectPreview {
   private final NameLookups lookups;
   private final Actor actor;
   private final PlannedZones plan;
+  private final StoredNames stored;
+  private final Predicate<ZoneId> isReadable;
   private final ChangeAssessor assessor;
 
   public EffectPreview(AdminContext context, NameLookups lookups, Actor actor, PlannedZones plan) {
@@ -81,31 +87,22 @@ public final class EffectPreview {
     this.lookups = lookups;
     this.actor = actor;
     this.plan = plan;
-    assessor =
-        new ChangeAssessor(
-            new StoredNames(context, lookups, Optional.empty()),
-            plan,
-            actor.scope().readable(context.clusterSettings(), actor.apiKey()));
+    stored = new StoredNames(context, lookups, Optional.empty());
+    isReadable = actor.scope().readable(context.state().settings(), actor.apiKey());
+    assessor = new ChangeAssessor(stored, plan, isReadable);
   }
 
-  /// Returns the author that the guards would see.
+  /// Returns the author that the guards of an import would see.
   ///
   /// @throws io.grpc.StatusRuntimeException if the actor may not override one of the guards
-  public static GuardedAuthor author(Actor actor, List<String> overrides) {
-    return author(actor, submission(actor, overrides));
-  }
-
-  /// Like [#author(Actor, List)], for an import, which may restore a lost zone.
   public static GuardedAuthor author(Actor actor, ImportHeader header) {
-    return author(actor, submission(actor, header.getOverrideList()).setLost(header.getLost()));
+    var changeset = Changeset.newBuilder().addAllOverride(header.getOverrideList());
+    changeset.addZonesBuilder().setOrigin(header.getOrigin()).setSetup(ZoneImport.setup(header));
+    return author(
+        actor, actor.submission(changeset.build(), Wait.COMMITTED).setLost(header.getLost()));
   }
 
-  private static SubmitRequest.Builder submission(Actor actor, List<String> overrides) {
-    return actor.submission(
-        Changeset.newBuilder().addAllOverride(overrides).build(), Wait.COMMITTED);
-  }
-
-  /// Like [#author(Actor, List)], for a request that the node has prepared.
+  /// Like [#author(Actor, ImportHeader)], for a request that the node has prepared.
   public static GuardedAuthor author(Actor actor, SubmitRequest.Builder request) {
     // A reader previews the run of an owner.
     request.setByOwner(actor.level() != Level.EDITOR);
@@ -139,7 +136,14 @@ public final class EffectPreview {
   public Verdict judge(
       GroupContents state, PlannedZone zone, GuardedAuthor author, PlannedGuards declared)
       throws InterruptedException {
-    var guards = new Guards(state, author, declared);
+    var verdict = judge(new Guards(state, author, declared), zone);
+    var harm = new HarmChecks(stored, plan, author, isReadable).of(zone);
+    var refusals = new Overrides(author.overrides()).refusals(harm);
+    return new Verdict(
+        verdict.effects().toBuilder().addAllRefusals(refusals).build(), verdict.warning());
+  }
+
+  private Verdict judge(Guards guards, PlannedZone zone) throws InterruptedException {
     if (zone.kind() == PlannedZone.Kind.CREATED) {
       return ofNewZone(guards, zone.version(Side.AFTER).orElseThrow());
     }
@@ -162,8 +166,7 @@ public final class EffectPreview {
     if (parent == null) {
       return Verdict.NONE;
     }
-    if (actor.scope().readable(context.clusterSettings(), actor.apiKey()).test(parent)
-        && ZoneVisibility.ofCaller(context).test(parent)) {
+    if (isReadable.test(parent) && ZoneVisibility.ofCaller(context).test(parent)) {
       return inParent(guards, parent, zone);
     }
     if (!Protection.of(context.clusterSettings(), parent).hasGuards()) {

@@ -1,12 +1,11 @@
 package io.swarmdns.admin.guard;
 
+import io.swarmdns.admin.finding.setting.CheckedChange;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
-import io.swarmdns.admin.stats.AnswerUsage;
-import io.swarmdns.authority.finding.FindingCode;
-import io.swarmdns.authority.settings.Guard;
+import io.swarmdns.authority.finding.Guard;
 import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.AdminPolicy.Level;
@@ -27,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Changes the guards, locks and suspensions of a zone. Blocks.
 public record ProtectionHandler(AdminContext context) {
@@ -56,26 +56,23 @@ public record ProtectionHandler(AdminContext context) {
         request.getLockList().stream()
             .flatMap(text -> existingRRsets(zone, text).stream())
             .toList();
-    context.changeIfNeeded(
-        actor,
-        now -> {
-          var before = Protection.of(now, zone);
-          var setting =
-              new ProtectionValidator(now, zone)
-                  .setting(changed(before, request).addAllLocks(locks).build());
-          var change =
-              setting.getZoneProtection().equals(before.own())
-                  ? SettingsChange.newBuilder()
-                  : store(now, setting);
-          addSuspensions(actor, zone, request, change);
-          return Optional.of(change).filter(it -> it.getSetCount() + it.getRemoveCount() > 0);
-        });
+    var findings =
+        new CheckedChange(context, actor)
+            .commit(now -> {
+              var before = Protection.of(now, zone);
+              var setting =
+                  new ProtectionValidator(now, zone)
+                      .setting(changed(before, request).addAllLocks(locks).build());
+              var change =
+                  setting.getZoneProtection().equals(before.own())
+                      ? SettingsChange.newBuilder()
+                      : store(now, setting);
+              addSuspensions(actor, zone, request, change);
+              return Optional.of(change).filter(it -> it.getSetCount() + it.getRemoveCount() > 0);
+            });
     var _ = context.rootGroup().waits().awaitAll(context.state().visibleIndex(), LIVE_MILLIS_MAX);
     var after = Protection.of(context.clusterSettings(), zone);
-    return after
-        .status(context.clock().millis())
-        .addAllDiagnostics(FindingCode.GUARD.ofEach(warnings(actor, request, after)))
-        .build();
+    return after.status(context.clock().millis()).addAllDiagnostics(findings).build();
   }
 
   /// Returns the change that stores a protection, or removes an empty one.
@@ -147,8 +144,8 @@ public record ProtectionHandler(AdminContext context) {
         || (request.getSuspendCount() == 0 && !duration.isZero())) {
       throw Arguments.invalid("a suspension needs a guard, and lasts at most one day");
     }
-    var suspended = guards(request.getSuspendList());
-    var resumed = guards(request.getResumeList());
+    var suspended = suspensible(request.getSuspendList());
+    var resumed = suspensible(request.getResumeList());
     if (!Collections.disjoint(suspended, resumed)) {
       throw Arguments.invalid("a guard cannot be both suspended and resumed");
     }
@@ -166,50 +163,11 @@ public record ProtectionHandler(AdminContext context) {
         change.addRemove(Settings.key(Kind.GUARD_SUSPENSION, Protection.eventName(zone, guard))));
   }
 
-  /// Parses the names of guards in a request.
-  public static List<Guard> guards(List<String> names) {
-    try {
-      return names.stream().map(Guard::parse).distinct().toList();
-    } catch (IllegalArgumentException e) {
-      throw Arguments.invalid(String.valueOf(e.getMessage()));
+  private static Set<Guard> suspensible(List<String> names) {
+    var guards = Arguments.guards(names);
+    if (!Guard.OF_PROTECTION.containsAll(guards)) {
+      throw Arguments.invalid("only the guards in-use, mass-deletion and locked can be suspended");
     }
-  }
-
-  private List<String> warnings(Actor actor, ProtectionChange request, Protection after)
-      throws InterruptedException {
-    var zone = after.zone();
-    var warnings = new ArrayList<String>();
-    boolean needsProtection =
-        request.hasInUseSeconds()
-            || request.getExemptKeysCount()
-                    + request.getExemptApiKeysCount()
-                    + request.getControllerKeysCount()
-                    + request.getControllerApiKeysCount()
-                > 0
-            || guards(request.getSuspendList()).stream().anyMatch(guard -> guard != Guard.LOCKED);
-    if (needsProtection && !after.isEnabled()) {
-      warnings.add(
-          "this has no effect until you run: swarmctl zone set "
-              + ShellCommand.word(zone)
-              + " --protect");
-    }
-    if (request.getProtect() && after.settings().primarySource(zone).isPresent()) {
-      warnings.add("only the guard mass-deletion applies to the transfers of a secondary zone");
-    } else if (request.getProtect()) {
-      new AnswerUsage(context, zone)
-          .limits(actor, after.inUsePeriod())
-          .forEach(limit -> warnings.add("the guard in-use can miss queries: " + limit));
-    }
-    if (request.getProtect()
-        && !zone.isInDefaultView()
-        && !Protection.of(after.settings(), ZoneId.of(zone.origin())).isEnabled()
-        && context
-            .groups()
-            .apply(context.locator().groupOrRoot(zone.toString()))
-            .filter(group -> group.state().isOverlay(zone))
-            .isPresent()) {
-      warnings.add("the inherited records are protected only if their base zone is");
-    }
-    return warnings;
+    return guards;
   }
 }

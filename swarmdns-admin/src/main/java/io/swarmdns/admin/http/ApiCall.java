@@ -26,6 +26,7 @@ import java.util.Locale;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -304,10 +305,15 @@ public final class ApiCall implements AutoCloseable {
 
   /// Responds with the route's success status and the value as JSON.
   public void reply(Object value) throws IOException {
+    reply(value, UnaryOperator.identity());
+  }
+
+  /// @param format converts the value after its advice has been adapted to the route
+  public void reply(Object value, UnaryOperator<Object> format) throws IOException {
     boolean isChange = !route.method().equals("GET");
     boolean isPreview = isChange && route.parameters().contains(DryRuns.PARAMETER) && isDryRun();
     var body = exchange.stream(isPreview ? 200 : route.status(), Json.TYPE);
-    Json.write(isChange ? new ApiAdvice(route).inReply(value) : value, body);
+    Json.write(format.apply(isChange ? new ApiAdvice(route).inReply(value) : value), body);
     body.end();
   }
 

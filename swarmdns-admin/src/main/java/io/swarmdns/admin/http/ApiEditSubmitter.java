@@ -9,6 +9,8 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
+import io.swarmdns.authority.finding.Guard;
+import io.swarmdns.authority.settings.Feature;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.ChangeResult;
 import io.swarmdns.proto.Changeset;
@@ -34,6 +36,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Submits zone changes for an HTTP request, and waits within the request's [ResponseBudget] until
 /// every live node serves them. The wait matters for ACME challenges, because a certificate
@@ -128,7 +131,7 @@ public record ApiEditSubmitter(ApiCall call, boolean reportsWarnings) {
       changeset.setRequestId(newId());
     }
     return EditRequest.newBuilder()
-        .setChangeset(changeset)
+        .setChangeset(changeset.addAllOverride(protocolOverrides()))
         .setReportWarnings(reportsWarnings)
         .setWait(Wait.LIVE)
         .setWaitMillis(budgetMillis())
@@ -163,6 +166,7 @@ public record ApiEditSubmitter(ApiCall call, boolean reportsWarnings) {
         ImportRequest.newBuilder()
             .setHeader(
                 header
+                    .addAllOverride(protocolOverrides())
                     .setRequestId(newId())
                     .setReportWarnings(reportsWarnings)
                     .setWait(Wait.LIVE)
@@ -183,6 +187,14 @@ public record ApiEditSubmitter(ApiCall call, boolean reportsWarnings) {
     } catch (StatusException e) {
       throw ApiException.of(e.getStatus());
     }
+  }
+
+  /// The clients of the PowerDNS API cannot override a guard, so only `exposure` refuses them.
+  private List<String> protocolOverrides() {
+    return call.route().dialect() == Route.Dialect.POWERDNS
+            && call.settings().supports(Feature.HARM_GUARDS)
+        ? Stream.of(Guard.LOSS, Guard.OUTAGE, Guard.GUESS).map(Guard::toString).toList()
+        : List.of();
   }
 
   private int budgetMillis() {

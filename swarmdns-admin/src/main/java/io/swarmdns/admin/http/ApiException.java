@@ -1,6 +1,7 @@
 package io.swarmdns.admin.http;
 
 import io.grpc.Status;
+import io.swarmdns.authority.edit.ChangesetRefused;
 import io.swarmdns.authority.finding.FindingMessages;
 import io.swarmdns.proto.ApiError;
 import io.swarmdns.proto.Refused;
@@ -65,6 +66,9 @@ public final class ApiException extends RuntimeException {
   }
 
   static ApiException of(Status failed) {
+    if (failed.getCause() instanceof ChangesetRefused refusal) {
+      return of(refusal.refused());
+    }
     int status =
         switch (failed.getCode()) {
           case INVALID_ARGUMENT, FAILED_PRECONDITION, OUT_OF_RANGE -> 422;

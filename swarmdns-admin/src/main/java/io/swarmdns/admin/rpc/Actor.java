@@ -28,7 +28,7 @@ public record Actor(
   ///
   /// @throws io.grpc.StatusRuntimeException if the caller's credential has been revoked
   public static Actor ofCaller(AdminContext context) {
-    return new AccessControl(context::clusterSettings).require(Permission.READ);
+    return new AccessControl(context.state()::settings).require(Permission.READ);
   }
 
   /// @throws io.grpc.StatusRuntimeException PERMISSION_DENIED if the actor's level is lower than

@@ -64,7 +64,13 @@ public final class AdminChannel implements AutoCloseable {
             .addService(service)
             .build()
             .start();
-    channel = InProcessChannelBuilder.forAddress(address).directExecutor().disableRetry().build();
+    // The cause of a status has the findings of a refusal.
+    channel =
+        InProcessChannelBuilder.forAddress(address)
+            .directExecutor()
+            .disableRetry()
+            .propagateCauseWithStatus(true)
+            .build();
   }
 
   static boolean isCurrentCallInProcess() {

@@ -5,6 +5,7 @@ import io.swarmdns.authority.dnssec.ParentZones;
 import io.swarmdns.authority.dnssec.ZoneKeyGenerator;
 import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.notify.NotifyService;
+import io.swarmdns.authority.settings.AssumedSettings;
 import io.swarmdns.authority.settings.GrantNumbers;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.GroupState;
@@ -97,9 +98,9 @@ public record AdminContext(
     return new SettingsWriter(group.leader(), group.state(), group.log(), random);
   }
 
-  /// The current snapshot of the cluster's settings.
+  /// The current snapshot of the cluster's settings, or a preview's [AssumedSettings].
   public Settings clusterSettings() {
-    return state().settings();
+    return AssumedSettings.or(state().settings());
   }
 
   public NodeTable nodes() {

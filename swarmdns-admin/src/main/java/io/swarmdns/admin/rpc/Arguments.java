@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.edit.ChangesetParser;
 import io.swarmdns.authority.edit.EditRequest;
+import io.swarmdns.authority.finding.Guard;
 import io.swarmdns.authority.settings.DefaultSigning;
 import io.swarmdns.authority.settings.IgnorePatterns;
 import io.swarmdns.authority.settings.Settings;
@@ -21,6 +22,9 @@ import io.swarmdns.zone.text.OwnerText;
 import io.swarmdns.zone.text.RecordTypes;
 import io.swarmdns.zone.text.TextRefused;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /// Parses and validates the arguments of admin calls, and creates their error statuses. An invalid
 /// argument ends the call with INVALID_ARGUMENT.
@@ -112,6 +116,15 @@ public final class Arguments {
       return OwnerText.parse(text, origin);
     } catch (TextRefused e) {
       throw invalid("'" + printable(text) + "' is not a valid domain name: " + e.getMessage());
+    }
+  }
+
+  /// Parses the names of guards.
+  public static Set<Guard> guards(List<String> names) {
+    try {
+      return names.stream().map(Guard::parse).collect(Collectors.toCollection(TreeSet::new));
+    } catch (IllegalArgumentException e) {
+      throw invalid(String.valueOf(e.getMessage()));
     }
   }
 

@@ -49,7 +49,7 @@ public final class OperationTable {
 
   public OperationTable(AdminContext context) {
     this.context = context;
-    access = new AccessControl(context::clusterSettings);
+    access = new AccessControl(context.state()::settings);
     roles = new NodeRoleInterceptor(context, this);
     calls =
         new CallExecutor(context.workers(), CallExecutor.CONCURRENT_MAX, CallExecutor.WAITING_MAX);

@@ -25,7 +25,8 @@ public record ZoneVisibility(
 
   /// Returns the visibility for the caller of the current call.
   public static ZoneVisibility ofCaller(AdminContext context) {
-    return ofCaller(context.locator(), context.served()::isPrivate);
+    var stored = new ZoneLocator(context.state()::settings, context.store());
+    return ofCaller(stored, context.served()::isPrivate);
   }
 
   /// Like [#ofCaller(AdminContext)], but only the settings decide whether a zone is private.

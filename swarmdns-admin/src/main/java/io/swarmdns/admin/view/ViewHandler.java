@@ -1,13 +1,15 @@
 package io.swarmdns.admin.view;
 
 import io.grpc.Status;
-import io.swarmdns.admin.finding.change.ViewWarnings;
+import io.swarmdns.admin.finding.setting.CheckedChange;
+import io.swarmdns.admin.finding.setting.ViewChecks;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
-import io.swarmdns.authority.finding.FindingCode;
+import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.settings.ViewText;
 import io.swarmdns.peer.channel.GrpcError;
 import io.swarmdns.proto.DeleteViewRequest;
 import io.swarmdns.proto.Done;
@@ -19,51 +21,54 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.View;
 import io.swarmdns.proto.ViewInfo;
-import io.swarmdns.proto.ViewMatch;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Lists, changes and deletes views. Blocks.
 public record ViewHandler(AdminContext context) {
   public ListViewsReply list() {
-    var report = new ViewReport(context);
+    var settings = context.clusterSettings();
+    var checks = new ViewChecks(settings, zone -> context.locator().groupOf(zone).isPresent());
+    var shadowed = checks.shadowed();
+    var zoneCounts = zoneCounts();
     var reply = ListViewsReply.newBuilder();
-    var shadowed = report.shadowed();
-    for (var view : report.views()) {
-      var info = report.info(view);
-      Optional.ofNullable(shadowed.get(view.getName()))
-          .ifPresent(warning -> info.addDiagnostics(FindingCode.ACCESS.of(warning)));
+    for (var view : settings.views()) {
+      var info = info(view, zoneCounts).addAllDiagnostics(checks.of(view));
+      Optional.ofNullable(shadowed.get(view.getName())).ifPresent(info::addDiagnostics);
       reply.addViews(info);
     }
     return reply.build();
   }
 
+  private Map<String, Long> zoneCounts() {
+    return context
+        .locator()
+        .names()
+        .distinct()
+        .filter(ZoneVisibility.ofCaller(context))
+        .collect(Collectors.groupingBy(ZoneId::view, Collectors.counting()));
+  }
+
+  private ViewInfo.Builder info(View view, Map<String, Long> zoneCounts) {
+    var visibility = ZoneVisibility.ofCaller(context);
+    var references =
+        view.getReferencesList().stream()
+            .filter(zone -> visibility.test(ZoneId.parse(zone)))
+            .toList();
+    return ViewInfo.newBuilder()
+        .setView(view.toBuilder().clearReferences().addAllReferences(references))
+        .setZones(zoneCounts.getOrDefault(view.getName(), 0L).intValue());
+  }
+
   public ViewInfo put(Actor actor, PutViewRequest request) throws InterruptedException {
-
     var view = ViewValidator.validate(request.getView());
-    var before = context.clusterSettings();
-    var ofViews = new ViewWarnings(context);
-    var earlier = ofViews.ofSettings();
-    context.changeIfNeeded(actor, now -> putChange(now, view, request));
-
+    var findings = new CheckedChange(context, actor).commit(now -> putChange(now, view, request));
     var stored = context.clusterSettings().get(Kind.VIEW, view.getName()).map(Setting::getView);
-    var report = new ViewReport(context);
-    // The change may also have shadowed later views.
-    var info =
-        report
-            .info(stored.orElse(view))
-            .addAllDiagnostics(FindingCode.ACCESS.ofEach(report.shadowed().values()))
-            .addAllDiagnostics(ofViews.ofSettingsSince(earlier));
-    var permissions = new ViewUses(context, before, view.getName()).permissions();
-    if (before.get(Kind.VIEW, view.getName()).isEmpty() && !permissions.isEmpty()) {
-      info.addDiagnostics(
-          FindingCode.ACCESS.of(
-              "these existing permissions name view %s and now take effect: %s; remove any that were meant for a former view of this name"
-                  .formatted(view.getName(), ViewUses.text(permissions))));
-    }
-    return info.build();
+    return info(stored.orElse(view), zoneCounts()).addAllDiagnostics(findings).build();
   }
 
   private static Optional<SettingsChange.Builder> putChange(
@@ -91,16 +96,7 @@ public record ViewHandler(AdminContext context) {
           case AFTER -> indexOf(now, others, request.getAfter()) + 1;
           case PLACE_NOT_SET -> index;
         };
-    // Below feature level 11, only this precondition detects the concurrent deletion of a key.
-    var keys =
-        view.getClientsList().stream()
-            .map(ViewMatch::getKey)
-            .filter(key -> !key.isEmpty())
-            .distinct()
-            .map(key -> Arguments.tsigKey(now, key))
-            .toList();
-    return store(now, ViewOrder.insert(others, index, placed))
-        .map(change -> change.addAllExpected(keys));
+    return store(now, ViewOrder.insert(others, index, placed));
   }
 
   /// Creates, changes and reorders several views in one step.
@@ -115,29 +111,38 @@ public record ViewHandler(AdminContext context) {
         || !request.getExpectedList().stream().map(View::getName).allMatch(names::contains)) {
       throw Arguments.invalid("the request must list every view exactly once");
     }
-    return context.changeIfNeeded(
-        actor,
-        now -> {
-          if (!now.views().equals(request.getExpectedList())) {
-            throw GrpcError.of(
-                Status.ABORTED, "the views were changed by another request; try again");
-          }
-          return store(now, views)
-              .map(change -> change.clearExpected().addAllExpected(now.all(Kind.VIEW)));
-        });
+    var findings =
+        new CheckedChange(context, actor)
+            .commit(now -> {
+              if (!now.views().equals(request.getExpectedList())) {
+                throw GrpcError.of(
+                    Status.ABORTED, "the views were changed by another request; try again");
+              }
+              return store(now, views)
+                  .map(change -> change.clearExpected().addAllExpected(now.all(Kind.VIEW)));
+            });
+    return Done.newBuilder().addAllDiagnostics(findings).build();
   }
 
-  private static Optional<SettingsChange.Builder> store(Settings now, List<View> all) {
+  /// Returns the change that stores validated views with their positions; empty if none differs.
+  public static Optional<SettingsChange.Builder> store(Settings now, List<View> all) {
     ViewValidator.checkLimits(all);
 
     var change = SettingsChange.newBuilder();
     for (var each : all) {
       var setting = SettingsChanges.setting(Kind.VIEW, each.getName()).setView(each);
-      if (!now.get(Kind.VIEW, each.getName()).equals(Optional.of(setting.build()))) {
+      var old =
+          now.get(Kind.VIEW, each.getName())
+              .map(Setting::getView)
+              .orElse(View.getDefaultInstance());
+      // A view can keep a key whose deletion was forced.
+      each.getClientsList().stream()
+          .filter(match -> !match.getKey().isEmpty() && !old.getClientsList().contains(match))
+          .forEach(match -> Arguments.tsigKey(now, match.getKey()));
+      if (!old.equals(each)) {
         change.mergeFrom(SettingsChanges.put(now, setting).build());
       }
     }
-
     return Optional.of(change).filter(_ -> change.getSetCount() > 0);
   }
 
@@ -183,7 +188,7 @@ public record ViewHandler(AdminContext context) {
   private static void requireNone(List<?> uses, String reason) {
     if (!uses.isEmpty()) {
       throw Arguments.failedPrecondition(
-          "cannot delete the view: " + reason.formatted(ViewUses.text(uses)));
+          "cannot delete the view: " + reason.formatted(ViewText.ofUses(uses)));
     }
   }
 }

@@ -7,12 +7,10 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.View;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Finds the zones and settings that depend on a view.
 record ViewUses(AdminContext context, Settings settings, String view) {
-  private static final int SHOWN_MAX = 10;
 
   /// Returns the view's zones, including secondary zones that await their first transfer.
   List<ZoneId> zones() {
@@ -41,10 +39,5 @@ record ViewUses(AdminContext context, Settings settings, String view) {
 
   private boolean isInView(String zone) {
     return ZoneId.parse(zone).view().equals(view);
-  }
-
-  static String text(List<?> uses) {
-    return uses.stream().limit(SHOWN_MAX).map(String::valueOf).collect(Collectors.joining(", "))
-        + (uses.size() > SHOWN_MAX ? " and " + (uses.size() - SHOWN_MAX) + " more" : "");
   }
 }

@@ -43,7 +43,9 @@ public record CatalogHandler(AdminContext context, PrimaryServerHandler primarie
     requireAbsent(Kind.OFFERED_CATALOG, zone, "this cluster already produces the catalog");
     boolean hasPrimaries = context.clusterSettings().primarySource(zone).isPresent();
     if (source.getAddressesCount() > 0) {
-      var _ = primaries.follow(actor, source.toBuilder().setMustBeNew(!hasPrimaries).build());
+      var _ =
+          primaries.follow(
+              actor, source.toBuilder().setMustBeNew(!hasPrimaries).build(), List.of());
     } else if (source.getPrivate()) {
       throw Arguments.invalid(
           "--private requires --from; for an existing zone, run: swarmctl zone set "

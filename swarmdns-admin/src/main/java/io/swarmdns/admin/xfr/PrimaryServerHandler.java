@@ -1,7 +1,7 @@
 package io.swarmdns.admin.xfr;
 
 import io.grpc.StatusRuntimeException;
-import io.swarmdns.admin.guard.ProtectionHandler;
+import io.swarmdns.admin.finding.setting.CheckedChange;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
@@ -11,7 +11,10 @@ import io.swarmdns.admin.timed.TimedChangeLookup;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.edit.ZoneCreationChecks;
-import io.swarmdns.authority.settings.Guard;
+import io.swarmdns.authority.finding.Guard;
+import io.swarmdns.authority.finding.Overrides;
+import io.swarmdns.authority.guard.HarmRules;
+import io.swarmdns.authority.settings.Feature;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZoneLifetimes;
@@ -26,12 +29,14 @@ import io.swarmdns.proto.PrimaryStatus;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /// Handles the admin calls for secondary zones and their primary servers. Any node can change this
@@ -45,7 +50,9 @@ public record PrimaryServerHandler(AdminContext context) {
 
   /// Creates a secondary zone, converts an existing zone to one, or changes a secondary zone's
   /// primary servers.
-  public PrimaryStatus follow(Actor actor, FollowPrimariesRequest request)
+  ///
+  /// @param ofNewZone the settings for the request's [ZoneSetup]
+  public PrimaryStatus follow(Actor actor, FollowPrimariesRequest request, List<Setting> ofNewZone)
       throws InterruptedException {
     var zone = actor.requireZone(request.getOrigin());
     var source = source(request).setGroup(group(zone, request));
@@ -60,12 +67,25 @@ public record PrimaryServerHandler(AdminContext context) {
         throw SettingsWriter.failure(refused.get());
       }
     }
-    context.change(
-        actor,
-        now ->
-            withPrivacy(
-                followChange(now, zone, source, request.getMustBeNew()), now, zone, request));
+    var overrides = new Overrides(Arguments.guards(request.getOverrideList()));
+    var _ =
+        new CheckedChange(context, actor, overrides)
+            .commit(
+                harm(zone, request).stream().toList(),
+                now -> {
+                  var change = followChange(now, zone, source, request.getMustBeNew());
+                  return Optional.of(withPrivacy(change, now, zone, request).addAllSet(ofNewZone));
+                });
     return status(zone);
+  }
+
+  private Optional<TextProblem> harm(ZoneId zone, FollowPrimariesRequest request) {
+    var now = context.clusterSettings();
+    boolean isUndecided =
+        request.getMustBeNew() && !request.getPrivate() && !request.getSetup().getPublic();
+    return isUndecided && now.supports(Feature.HARM_GUARDS)
+        ? HarmRules.publicBelowPrivate(zone, context.locator()::isKnown, now::isPrivate)
+        : Optional.empty();
   }
 
   private void checkCreation(ZoneId zone, FollowPrimariesRequest request) {
@@ -255,7 +275,7 @@ public record PrimaryServerHandler(AdminContext context) {
           var source = now.primarySource(zone).orElseThrow(() -> noPrimaryFailure(zone));
           long asked = source.getAsked() + 1;
           var next = source.toBuilder().setAsked(asked);
-          for (var guard : ProtectionHandler.guards(request.getOverrideList())) {
+          for (var guard : Arguments.guards(request.getOverrideList())) {
             if (guard != Guard.MASS_DELETION) {
               throw Arguments.invalid("only the guard mass-deletion applies to transfers");
             }

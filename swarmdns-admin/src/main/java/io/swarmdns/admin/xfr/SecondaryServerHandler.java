@@ -1,6 +1,6 @@
 package io.swarmdns.admin.xfr;
 
-import io.swarmdns.admin.finding.change.ViewWarnings;
+import io.swarmdns.admin.finding.setting.CheckedChange;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
@@ -23,15 +23,12 @@ import io.swarmdns.proto.SecondarySetting;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
-import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneAtSecondaries;
 import io.swarmdns.proto.ZoneAtSecondary;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -45,17 +42,17 @@ public record SecondaryServerHandler(AdminContext context, GroupHandlerRegistry 
 
   public Done add(Actor actor, SecondarySetting request) throws InterruptedException {
     var added = secondary(request);
-    var ofViews = new ViewWarnings(context);
-    var earlier = ofViews.ofSettings();
-    var before = store(actor, request.getAddress(), _ -> added);
-    var advice =
-        before
-            .filter(it -> !it.equals(added))
-            .map(it ->
-                "replaced the server's previous setting: "
-                    + text(it)
-                    + ". To add zones instead, use --append");
-    return done(advice.stream(), ofViews.ofSettingsSince(earlier));
+    return store(
+        actor,
+        request.getAddress(),
+        _ -> added,
+        old ->
+            Stream.of(old)
+                .filter(it -> !it.equals(added))
+                .map(it ->
+                    "replaced the server's previous setting: "
+                        + text(it)
+                        + ". To add zones instead, use --append"));
   }
 
   public Done append(Actor actor, SecondarySetting request) throws InterruptedException {
@@ -64,30 +61,19 @@ public record SecondaryServerHandler(AdminContext context, GroupHandlerRegistry 
     }
     var added = secondary(request);
     var more = NotifyOptions.of(added);
-    var ofViews = new ViewWarnings(context);
-    var earlier = ofViews.ofSettings();
-    var before =
-        store(
-            actor,
-            request.getAddress(),
-            now -> now.map(it -> append(NotifyOptions.of(it), more)).orElse(added));
-    var replaced =
-        before.map(NotifyOptions::of).stream()
-            .flatMap(old ->
-                more.zones().stream()
-                    .filter(zone -> old.covers(zone) && !old.keyFor(zone).equals(more.key()))
-                    .map(zone ->
-                        "replaced the previous setting: "
-                            + text(
-                                zone.toString(),
-                                old.keyFor(zone).map(DomainName::toString).orElse(""))));
-    return done(replaced, ofViews.ofSettingsSince(earlier));
+    return store(
+        actor,
+        request.getAddress(),
+        now -> now.map(it -> append(NotifyOptions.of(it), more)).orElse(added),
+        old -> replacedKeys(NotifyOptions.of(old), more));
   }
 
-  private static Done done(Stream<String> replacements, List<TextProblem> ofViews) {
-    var done = Done.newBuilder();
-    replacements.forEach(text -> done.addDiagnostics(FindingCode.SETTING_REPLACED.of(text)));
-    return done.addAllDiagnostics(ofViews).build();
+  private static Stream<String> replacedKeys(NotifyOptions old, NotifyOptions more) {
+    return more.zones().stream()
+        .filter(zone -> old.covers(zone) && !old.keyFor(zone).equals(more.key()))
+        .map(zone ->
+            "replaced the previous setting: "
+                + text(zone.toString(), old.keyFor(zone).map(DomainName::toString).orElse("")));
   }
 
   /// A server has one flag for private zones, so a different flag would widen the old zones or the
@@ -118,23 +104,29 @@ public record SecondaryServerHandler(AdminContext context, GroupHandlerRegistry 
     return zones + (key.isEmpty() ? " without a TSIG key" : " with TSIG key " + key);
   }
 
-  /// Stores a server's setting, and returns the previous one.
-  ///
-  /// @param next computes the new setting from the current one
-  private Optional<Secondary> store(
-      Actor actor, String address, Function<Optional<Secondary>, Secondary> next)
+  /// @param next computes the server's new setting from the current one
+  /// @param replacements describes the parts of the current setting that end
+  private Done store(
+      Actor actor,
+      String address,
+      Function<Optional<Secondary>, Secondary> next,
+      Function<Secondary, Stream<String>> replacements)
       throws InterruptedException {
     var name = externalName(address);
-    var before = new AtomicReference<Settings>(Settings.EMPTY);
-    context.changeIfNeeded(
-        actor,
-        now -> {
-          before.set(now);
-          var value = next.apply(now.get(Kind.SECONDARY, name).map(Setting::getSecondary));
-          return addChange(
-              now, SettingsChanges.setting(Kind.SECONDARY, name).setSecondary(value).build());
-        });
-    return before.get().get(Kind.SECONDARY, name).map(Setting::getSecondary);
+    var done = Done.newBuilder();
+    var findings =
+        new CheckedChange(context, actor)
+            .commit(now -> {
+              var old = now.get(Kind.SECONDARY, name).map(Setting::getSecondary);
+              var replaced = old.stream().flatMap(replacements).toList();
+              done.clear().addAllDiagnostics(FindingCode.SETTING_REPLACED.ofEach(replaced));
+              return addChange(
+                  now,
+                  SettingsChanges.setting(Kind.SECONDARY, name)
+                      .setSecondary(next.apply(old))
+                      .build());
+            });
+    return done.addAllDiagnostics(findings).build();
   }
 
   /// Returns the name of a server's setting, unless the server is a node of this cluster.

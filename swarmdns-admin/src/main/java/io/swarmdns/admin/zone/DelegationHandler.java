@@ -27,6 +27,7 @@ import io.swarmdns.proto.ManagedDelegation;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.system.Plural;
 import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.DomainName;
@@ -64,9 +65,7 @@ public record DelegationHandler(AdminContext context) {
   private ParentZones parents(DelegationChange request, ZoneId child) {
     var stored = context.parents();
     return request.hasPlannedPrivate()
-        ? new ParentZones(
-            stored.sides(),
-            id -> id.equals(child) ? request.getPlannedPrivate() : stored.isPrivate().test(id))
+        ? stored.assuming(child, request.getPlannedPrivate())
         : stored;
   }
 
@@ -206,7 +205,9 @@ public record DelegationHandler(AdminContext context) {
           requireExisting(child);
           requireExisting(parent);
           if (isManagedIn(now, child, parent)) {
-            return Optional.empty();
+            return now.get(Kind.DELEGATION, child)
+                .filter(setting -> setting.getDelegation().getByDefault())
+                .map(DelegationHandler::asRequested);
           }
           var change =
               SettingsChanges.put(
@@ -226,6 +227,11 @@ public record DelegationHandler(AdminContext context) {
                       .setParentTtlSeconds(replacedDsTtlSeconds));
           return Optional.of(change);
         });
+  }
+
+  private static SettingsChange.Builder asRequested(Setting byDefault) {
+    var requested = byDefault.getDelegation().toBuilder().clearByDefault().clearWritten();
+    return SettingsChanges.replace(byDefault, byDefault.toBuilder().setDelegation(requested));
   }
 
   /// Returns 0 if the changes replace no DS RRset.

@@ -1,5 +1,6 @@
 package io.swarmdns.admin.zone;
 
+import io.grpc.BindableService;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.lookup.NameLookups;
@@ -27,16 +28,18 @@ import java.util.Optional;
 public final class GroupHandlerRegistry {
   private final AdminContext context;
   private final CallExecutor calls;
+  private final BindableService service;
   private final NameLookups lookups;
   private final GroupHandlers rootGroup;
   private final Map<Integer, GroupHandlers> byGroup = new HashMap<>();
 
   /// @param calls runs the edits that require blocking steps
-  public GroupHandlerRegistry(AdminContext context, CallExecutor calls) {
+  public GroupHandlerRegistry(AdminContext context, CallExecutor calls, BindableService service) {
     this.context = context;
     this.calls = calls;
+    this.service = service;
     lookups = new NameLookups(context);
-    rootGroup = GroupHandlers.of(context.rootGroup(), context, calls, lookups);
+    rootGroup = GroupHandlers.of(context.rootGroup(), context, calls, lookups, service);
   }
 
   public NameLookups lookups() {
@@ -60,7 +63,7 @@ public final class GroupHandlerRegistry {
     // If this node dropped the group and later received it again, the group has a new store and
     // needs new handlers.
     if (handlers == null || handlers.group().store() != group.store()) {
-      handlers = GroupHandlers.of(group, context, calls, lookups);
+      handlers = GroupHandlers.of(group, context, calls, lookups, service);
       byGroup.put(group.number(), handlers);
     }
     return handlers;

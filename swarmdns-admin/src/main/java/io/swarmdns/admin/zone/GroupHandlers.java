@@ -1,5 +1,6 @@
 package io.swarmdns.admin.zone;
 
+import io.grpc.BindableService;
 import io.swarmdns.admin.lookup.NameLookups;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.CallExecutor;
@@ -28,10 +29,14 @@ public record GroupHandlers(
     ZoneImport imports) {
   /// @param calls runs the edits that require blocking steps
   static GroupHandlers of(
-      GroupContext group, AdminContext context, CallExecutor calls, NameLookups lookups) {
+      GroupContext group,
+      AdminContext context,
+      CallExecutor calls,
+      NameLookups lookups,
+      BindableService service) {
     var index = ZoneIndex.of(group.store());
     var names = new ZoneNameRegistry(group, context.rootGroup(), context.settings());
-    var edits = new EditHandler(context, group, names, calls, lookups);
+    var edits = new EditHandler(context, group, names, calls, lookups, service);
     var imports = new ZoneImport(group, context.settings(group), names);
     return new GroupHandlers(
         group,

@@ -40,6 +40,9 @@ public final class DelegationJob implements GroupEvents.Listener {
   /// Limits how often a busy child zone is read.
   private static final Duration BATCH_DELAY = Duration.ofMillis(100);
 
+  /// Limits how often the default delegations in a busy parent zone are compared.
+  private static final Duration PARENT_DELAY = Duration.ofSeconds(1);
+
   /// No event announces the end of every obstacle, such as the conversion of a zone in another
   /// group.
   private static final Duration OBSTACLE_INTERVAL = Duration.ofSeconds(30);
@@ -61,6 +64,7 @@ public final class DelegationJob implements GroupEvents.Listener {
   private final DelegationRules rules;
   private final KeyedJob<ZoneId> childJob;
   private final KeyedJob<ZoneId> parentJob;
+  private final KeyedJob<ZoneId> editedParents;
 
   public DelegationJob(JobContext context, ParentZones parents) {
     this.context = context;
@@ -70,6 +74,7 @@ public final class DelegationJob implements GroupEvents.Listener {
     childJob = context.scheduler().addKeyedJob("child zones", 1, RETRY, this::describeChild);
     parentJob =
         context.scheduler().addKeyedJob("delegations", CONCURRENT_MAX, RETRY, this::updateParent);
+    editedParents = context.scheduler().addKeyedJob("parent zones", 1, RETRY, this::checkDefaults);
   }
 
   public void start() {
@@ -87,6 +92,7 @@ public final class DelegationJob implements GroupEvents.Listener {
         scheduleChild(child);
         parentJob.schedule(child, Duration.ZERO);
       }
+      case PLACED_ZONE -> scheduleNew(ZoneId.parse(key.getName()));
       case SIGNED_ZONE -> scheduleChild(ZoneId.parse(key.getName()));
       case SIGNING_POLICY -> context.zonesWith(Kind.DELEGATION).forEach(this::scheduleChild);
       case ZONE_PROTECTION, PRIMARY_SOURCE -> scheduleParent(ZoneId.parse(key.getName()));
@@ -103,8 +109,14 @@ public final class DelegationJob implements GroupEvents.Listener {
   @Override
   public void zoneChanged(
       int group, ZoneId zone, @Nullable ZoneVersion before, @Nullable ZoneVersion after) {
+    if (before == null) {
+      scheduleNew(zone);
+    }
     if (context.events().leads(group)) {
       scheduleChild(zone);
+      if (!new DelegationSettings(context.cluster()).in(zone).isEmpty()) {
+        editedParents.scheduleWithin(zone, PARENT_DELAY);
+      }
       // An overlay can lose its override marks without a change of its records.
       if (before == null || before.isOverlay()) {
         scheduleParent(zone);
@@ -116,6 +128,21 @@ public final class DelegationJob implements GroupEvents.Listener {
     if (context.cluster().get(Kind.DELEGATION, zone).isPresent()) {
       childJob.scheduleWithin(zone, BATCH_DELAY);
     }
+  }
+
+  private void scheduleNew(ZoneId zone) {
+    if (context.cluster().get(Kind.DELEGATION, zone).isPresent()) {
+      parentJob.schedule(zone, Duration.ZERO);
+    }
+  }
+
+  private Duration checkDefaults(ZoneId parent) {
+    new DelegationSettings(context.cluster())
+        .in(parent).stream()
+            .filter(setting -> setting.getDelegation().getByDefault())
+            .forEach(
+                setting -> parentJob.schedule(DelegationSettings.child(setting), Duration.ZERO));
+    return JobScheduler.NEVER;
   }
 
   private void scheduleParent(ZoneId zone) {
@@ -168,6 +195,11 @@ public final class DelegationJob implements GroupEvents.Listener {
     var delegation = setting.getDelegation();
     return switch (delegation.getStage()) {
       case ACTIVE -> {
+        if (new ParentUpdate(group.get(), child, delegation).isEditedDefault()) {
+          yield change(SettingsWriter.ifCurrent(setting, removal(setting)))
+              ? JobScheduler.NEVER
+              : RETRY;
+        }
         var obstacle = obstacle(child, delegation);
         yield obstacle.isPresent() ? record(setting, obstacle.get()) : write(setting, group.get());
       }
@@ -186,9 +218,24 @@ public final class DelegationJob implements GroupEvents.Listener {
     if (side.isEmpty() || context.locator().groupOf(child).isEmpty()) {
       return RETRY;
     }
-    boolean isFree = !side.get().getDelegates() && rules.obstacle(parent, child).isEmpty();
+    var delegation = setting.getDelegation();
+    var records = delegation.getAwaitsCreation() ? children.read(child) : delegation.getChild();
+    if (delegation.getAwaitsCreation() && records.getRrsetsCount() == 0) {
+      return RETRY; // The name is only reserved so far.
+    }
+    boolean isRequested = delegation.getAwaitsCreation() && !delegation.getByDefault();
+    boolean isFree =
+        (isRequested || !side.get().getDelegates()) && rules.obstacle(parent, child).isEmpty();
     var change =
-        isFree ? replacement(setting, next -> next.setStage(Stage.ACTIVE)) : removal(setting);
+        isFree
+            ? replacement(
+                setting,
+                next ->
+                    next.setStage(Stage.ACTIVE)
+                        .clearAwaitsCreation()
+                        .clearWritten()
+                        .setChild(records))
+            : removal(setting);
     return change(SettingsWriter.ifCurrent(setting, change)) ? JobScheduler.NEVER : RETRY;
   }
 
@@ -235,6 +282,12 @@ public final class DelegationJob implements GroupEvents.Listener {
                   ? removal(setting)
                   : replacement(
                       setting, next -> next.setStage(Stage.REMOVED).clearChild().clearObstacle()));
+    } else if (obstacle.isEmpty()
+        && delegation.getByDefault()
+        && !delegation.getWritten().equals(delegation.getChild())) {
+      change =
+          Optional.of(
+              replacement(setting, next -> next.clearObstacle().setWritten(next.getChild())));
     } else if (obstacle.equals(delegation.getObstacle())) {
       change = Optional.empty();
     } else {

@@ -25,6 +25,7 @@ import io.swarmdns.zone.store.OverlayRules;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.OwnerNode;
 import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.UpdatedRRsets;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.RecordTypes;
@@ -37,6 +38,7 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Makes a parent zone's records match one managed delegation. Blocks.
 ///
@@ -123,11 +125,36 @@ public record ParentUpdate(GroupContext group, ZoneId child, ManagedDelegation d
     }
   }
 
+  /// Whether somebody has edited the records of a delegation that was only a default. They then
+  /// differ both from the last written records and from the wanted ones.
+  boolean isEditedDefault() {
+    if (!delegation.getByDefault()) {
+      return false;
+    }
+    var written = ZoneMessages.changes(delegation.getWritten().getRrsetsList());
+    for (var change : changes()) {
+      var last =
+          written.stream()
+              .filter(it -> it.owner().equals(change.owner()) && it.type() == change.type())
+              .findFirst();
+      // The first write replaces the glue that the parent zone already has.
+      if ((last.isPresent() || change.type() == RrType.NS)
+          && !isSame(change.type(), change.before(), last.map(RRsetChange::after).orElse(null))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean isSame(int type, @Nullable RRsetData one, @Nullable RRsetData other) {
+    return one == null ? other == null : other != null && one.isSame(type, other);
+  }
+
   private static void addChange(
       ZoneVersion zone, RRsetChange wanted, OwnerLookup lookup, List<RRsetChange> changes) {
     var before = DerivedData.rrsets(zone, wanted.owner(), lookup).get(wanted.type());
     var after = wanted.after();
-    if (before == null ? after != null : after == null || !before.isSame(wanted.type(), after)) {
+    if (!isSame(wanted.type(), before, after)) {
       changes.add(new RRsetChange(wanted.owner(), wanted.type(), before, after));
     }
   }

@@ -118,7 +118,7 @@ public record DnssecOperations(SettingsWriter settings, ZoneKeyGenerator keys) {
             var signed =
                 SignedZone.newBuilder()
                     .setPolicy(pending.getPendingSigning().getPolicy())
-                    .setByDefault(true);
+                    .setByDefault(!pending.getPendingSigning().getRequested());
             var withKeys = keys.withInitialKeys(zone, signed, keys.sealFor(now, change));
             change.addAbsent(key).addSet(Setting.newBuilder().setKey(key).setSignedZone(withKeys));
           }

@@ -15,7 +15,6 @@ import io.swarmdns.proto.ParentSide.LaggingServer;
 import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
-import io.swarmdns.zone.store.ZoneVersion;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,10 +30,9 @@ public record ParentZones(ParentSides sides, Predicate<ZoneId> isPrivate) {
     this(sides, zone -> sides.locator().settings().get().isPrivate(zone));
   }
 
-  /// Returns the lookups for a previewed zone, whose privacy the settings do not know yet.
-  public ParentZones forProposed(ZoneVersion zone) {
-    return new ParentZones(
-        sides, id -> id.equals(zone.id()) ? zone.isPrivate() : isPrivate.test(id));
+  /// Returns the lookups for a zone whose privacy the settings do not know yet.
+  public ParentZones assuming(ZoneId zone, boolean isPrivateZone) {
+    return new ParentZones(sides, id -> id.equals(zone) ? isPrivateZone : isPrivate.test(id));
   }
 
   private ZoneLocator locator() {
@@ -174,6 +172,18 @@ public record ParentZones(ParentSides sides, Predicate<ZoneId> isPrivate) {
                         .formatted(parent.zone(), zone),
                     remedy(parent.zone(), zone))
                 .inZones(zone, parent.zone()));
+  }
+
+  /// Like [#missingDelegation], for a parent that this cluster signs, in any placement group.
+  /// Blocks.
+  ///
+  /// @throws IllegalStateException if no holder of the parent zone replies
+  public boolean needsDelegation(ZoneId zone) {
+    return enclosing(zone)
+        .filter(parent -> settings().signedZone(parent).isPresent())
+        .map(parent -> sides.committed(parent, zone))
+        .filter(side -> !side.getDelegates() && !side.getBelowCut())
+        .isPresent();
   }
 
   private Remedy remedy(ZoneId parent, ZoneId child) {

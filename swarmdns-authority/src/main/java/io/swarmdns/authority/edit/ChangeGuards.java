@@ -1,16 +1,18 @@
 package io.swarmdns.authority.edit;
 
 import io.swarmdns.authority.finding.FindingMessages;
+import io.swarmdns.authority.finding.Guard;
+import io.swarmdns.authority.finding.Overrides;
 import io.swarmdns.authority.guard.ChangeImpact;
 import io.swarmdns.authority.guard.ConcurrentChanges;
 import io.swarmdns.authority.guard.GuardCheck;
-import io.swarmdns.authority.guard.GuardedAuthor;
+import io.swarmdns.authority.guard.HarmRules;
 import io.swarmdns.authority.guard.ImpactAnalysis;
-import io.swarmdns.authority.settings.Guard;
 import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.GuardServices;
 import io.swarmdns.authority.state.GuardServices.Assessment;
+import io.swarmdns.authority.state.GuardedAuthor;
 import io.swarmdns.authority.state.PlannedZone;
 import io.swarmdns.authority.state.PlannedZones;
 import io.swarmdns.authority.state.RecentDeletions;
@@ -19,6 +21,7 @@ import io.swarmdns.proto.FinishedChangeset;
 import io.swarmdns.proto.GuardEvent;
 import io.swarmdns.proto.GuardRefusal;
 import io.swarmdns.proto.Refused;
+import io.swarmdns.proto.TextProblem;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.Proposal;
@@ -39,8 +42,6 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,6 +59,7 @@ final class ChangeGuards {
   private final InstantSource clock;
   private final OwnerLookup lookup;
   private final DeletionPauses pauses = new DeletionPauses();
+  private final JudgedChanges judged;
 
   /// The deletions including those of uncommitted proposals, least recently changed first.
   private final SequencedMap<ZoneId, RecentDeletions> proposed = new LinkedHashMap<>();
@@ -77,10 +79,12 @@ final class ChangeGuards {
     this.state = state;
     this.clock = clock;
     lookup = new OwnerLookup(state.hasher());
+    judged = new JudgedChanges(state.store);
   }
 
-  /// Forgets the uncommitted deletions.
+  /// Forgets the uncommitted changes.
   void reset() {
+    judged.reset();
     proposed.clear();
   }
 
@@ -88,6 +92,7 @@ final class ChangeGuards {
     if (request.guarded().channel() == GuardedAuthor.Channel.CLUSTER) {
       return UNGUARDED;
     }
+    judged.close(evidence.others());
     try (var round = new Round(request, proposal, evidence)) {
       return judge(request, proposal, round);
     }
@@ -103,21 +108,25 @@ final class ChangeGuards {
         continue;
       }
       var earlier = proposed.getOrDefault(result.zone(), state.recentDeletions(result.zone()));
-      if (state.guardServices().isEmpty()
-          || round.evidence.rounds() > ROUNDS_MAX
+      if (round.evidence.rounds() > ROUNDS_MAX
+          || state.guardServices().isEmpty()
           || !state.store.inspect(
               proposal,
               result.zone(),
               (before, after) -> round.add(result, protection.get(), earlier, before, after))) {
-        return new Stopped(
-            EditOutcome.rejected(
-                Refused.Kind.OVERLOADED,
-                result.zone(),
-                "the zone's guards cannot judge the change at the moment",
-                "retry"));
+        return undecidable(result.zone());
       }
     }
     return round.decide();
+  }
+
+  private static Decision undecidable(ZoneId zone) {
+    return new Stopped(
+        EditOutcome.rejected(
+            Refused.Kind.OVERLOADED,
+            zone,
+            "the zone's guards cannot judge the change at the moment",
+            "retry"));
   }
 
   private Optional<ZoneId> guardedZone(EditRequest request, ZoneResult result) {
@@ -135,6 +144,7 @@ final class ChangeGuards {
     private final GuardEvidence evidence;
     private final Map<ZoneId, GuardEvidence.Question> questions = new LinkedHashMap<>();
     private final Map<ZoneId, GuardEvidence.Entry> findings = new HashMap<>();
+    private final boolean isSuspect;
     private boolean reliesOnPlan;
 
     /// Created on first use, because most changes need no analysis.
@@ -144,6 +154,7 @@ final class ChangeGuards {
       this.request = request;
       this.proposal = proposal;
       this.evidence = evidence;
+      isSuspect = new HarmRules(state, request.guarded()).suspect(proposal);
     }
 
     private PlannedZones plan() {
@@ -204,16 +215,18 @@ final class ChangeGuards {
             .ifPresent(impact ->
                 findings.put(zone, new GuardEvidence.Entry(impact, requested, assessment)));
       });
-      return findings.size() == questions.size();
+      return findings.size() == questions.size() && (!isSuspect || evidence.harm().isPresent());
     }
 
     private CompletableFuture<GuardEvidence> gather() {
       var zones = PlannedZones.of(state, proposal);
       var isReadable = readableZones();
+      var suspect = Optional.of(request.guarded()).filter(_ -> isSuspect);
+      var watch = judged.open();
       Supplier<GuardEvidence> work =
           () -> {
             try {
-              return evidence.next(state, zones, questions, isReadable);
+              return evidence.next(zones, questions, suspect, isReadable, watch);
             } catch (InterruptedException e) {
               Thread.currentThread().interrupt();
               throw new CompletionException(e);
@@ -251,13 +264,17 @@ final class ChangeGuards {
     }
 
     Decision decide() {
-      if (questions.isEmpty()) {
+      if (questions.isEmpty() && !isSuspect) {
         return UNGUARDED;
       }
+      var first = proposal.results().getFirst().zone();
       if (!useEvidence()) {
-        return new Undecided(gather());
+        return state.guardServices().isEmpty() ? undecidable(first) : new Undecided(gather());
       }
-      var refused = Refused.newBuilder().setKind(Refused.Kind.GUARDED);
+      var refused = Refused.newBuilder().setKind(Refused.Kind.GUARDED).setOrigin(first.toString());
+      new Overrides(request.guarded().overrides())
+          .refusals(harm())
+          .forEach(refusal -> refused.addProblems(FindingMessages.of(refusal)));
       questions.forEach((zone, question) -> {
         var check = question.check();
         var finding = Objects.requireNonNull(findings.get(zone));
@@ -281,6 +298,10 @@ final class ChangeGuards {
       return refused.getProblemsCount() > 0
           ? new Stopped(new EditOutcome.Rejected(refused.build()))
           : new Passed(this::accept);
+    }
+
+    private List<TextProblem> harm() {
+      return evidence.harm().orElse(List.of());
     }
 
     private boolean judgesHiddenParent(ZoneId changed, GuardCheck check) {
@@ -321,22 +342,23 @@ final class ChangeGuards {
           resolveAlerts(check);
         }
       }
-      var overrides =
-          request.guarded().overrides().stream()
-              .sorted()
-              .map(Guard::toString)
-              .collect(Collectors.joining(", "));
-      var marks =
-          (overrides.isEmpty() ? "" : "[overrides " + overrides + "] ")
-              + (reliesOnPlan ? "[in-use judged for the whole plan] " : "");
-      if (!marks.isEmpty()) {
-        accepted.setComment((marks + changeset.getComment()).strip());
+      if (questions.values().stream().anyMatch(it -> it.check().applies(Guard.IN_USE))) {
+        judged.add(proposal);
       }
+      var overridden = Overrides.neededBy(harm());
+      if (!questions.isEmpty()) {
+        Guard.OF_PROTECTION.stream()
+            .filter(request.guarded().overrides()::contains)
+            .forEach(overridden::add);
+      }
+      var comment =
+          (reliesOnPlan ? "[in-use judged for the whole plan] " : "") + changeset.getComment();
+      accepted.setComment(Overrides.marked(reliesOnPlan ? comment.strip() : comment, overridden));
       return accepted.build();
     }
 
     private void resolveAlerts(GuardCheck check) {
-      Stream.of(Guard.values())
+      Guard.OF_PROTECTION.stream()
           .filter(guard -> !check.applies(guard))
           .forEach(guard -> services().passed(check.protection().zone(), guard, request.author()));
     }

@@ -7,7 +7,7 @@ import static io.swarmdns.authority.edit.OperationParser.zoneId;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.finding.FindingCode;
-import io.swarmdns.authority.guard.GuardedAuthor;
+import io.swarmdns.authority.state.GuardedAuthor;
 import io.swarmdns.authority.state.SizeThresholds;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.authority.update.UpdateMessage;

@@ -11,7 +11,7 @@ public final class ChangesetRefused extends Exception {
 
   private final transient Refused refused;
 
-  ChangesetRefused(Refused refused) {
+  public ChangesetRefused(Refused refused) {
     super(refused.getKind().name(), null, false, false);
     this.refused = refused;
   }

@@ -1,8 +1,8 @@
 package io.swarmdns.authority.edit;
 
+import io.swarmdns.authority.finding.Guard;
 import io.swarmdns.authority.guard.ChangeImpact;
 import io.swarmdns.authority.guard.GuardCheck;
-import io.swarmdns.authority.settings.Guard;
 import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.authority.state.RecentDeletions;
 import io.swarmdns.proto.GuardEvent;

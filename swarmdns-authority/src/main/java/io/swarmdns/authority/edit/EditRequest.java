@@ -1,7 +1,7 @@
 package io.swarmdns.authority.edit;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.guard.GuardedAuthor;
+import io.swarmdns.authority.state.GuardedAuthor;
 import io.swarmdns.zone.store.Precondition;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.ArrayList;

@@ -7,14 +7,18 @@ import io.swarmdns.authority.guard.ImpactAnalysis;
 import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.GuardServices.Assessment;
 import io.swarmdns.authority.state.GuardServices.ExaminedNames;
+import io.swarmdns.authority.state.GuardedAuthor;
 import io.swarmdns.authority.state.PlannedZone.Side;
 import io.swarmdns.authority.state.PlannedZones;
 import io.swarmdns.proto.RRsetKey;
+import io.swarmdns.proto.TextProblem;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Proposal;
+import io.swarmdns.zone.store.ZoneResult;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -24,10 +28,25 @@ import java.util.function.Predicate;
 ///
 /// @param byZone the entries by changed zone
 /// @param serials the serials of the zones when the worker began
+/// @param harm the findings of the guards that are always on; empty if they were not needed
+/// @param others the changes of other zones since the worker began
 /// @param rounds the number of times that evidence has been gathered for the request
 record GuardEvidence(
-    Map<ZoneId, Entry> byZone, Map<ZoneId, Integer> serials, ExaminedNames names, int rounds) {
-  static final GuardEvidence NONE = new GuardEvidence(Map.of(), Map.of(), ExaminedNames.empty(), 0);
+    Map<ZoneId, Entry> byZone,
+    Map<ZoneId, Integer> serials,
+    ExaminedNames names,
+    Optional<List<TextProblem>> harm,
+    JudgedChanges.Watch others,
+    int rounds) {
+
+  static final GuardEvidence NONE =
+      new GuardEvidence(
+          Map.of(),
+          Map.of(),
+          ExaminedNames.empty(),
+          Optional.empty(),
+          new JudgedChanges.Watch(),
+          0);
 
   /// A commit normally takes milliseconds. After a timeout, the evidence may be outdated at once.
   private static final Duration PENDING_TIMEOUT = Duration.ofSeconds(2);
@@ -44,18 +63,29 @@ record GuardEvidence(
     boolean isOutdated =
         serials.entrySet().stream()
             .anyMatch(zone -> concurrent.outdate(zone.getKey(), zone.getValue()));
-    return isOutdated ? Map.of() : byZone;
+    for (var result : others.results) {
+      isOutdated =
+          isOutdated || (!serials.containsKey(result.zone()) && concurrent.outdate(result));
+    }
+    return isOutdated || !others.isComplete ? Map.of() : byZone;
   }
 
   /// Gathers the evidence of the next round. Blocks.
   ///
   /// @param plan must not have built its versions yet, so that they include the earlier requests
+  /// @param suspect the author, if the guards that are always on may refuse the request
   GuardEvidence next(
-      GroupContents state,
       PlannedZones plan,
       Map<ZoneId, Question> questions,
-      Predicate<ZoneId> isReadable)
+      Optional<GuardedAuthor> suspect,
+      Predicate<ZoneId> isReadable,
+      JudgedChanges.Watch watch)
       throws InterruptedException {
+    var state = plan.state();
+    // The changes that have outdated this evidence must be visible to the next.
+    for (var zone : others.results.stream().map(ZoneResult::zone).distinct().toList()) {
+      var _ = state.store.awaitPending(zone, PENDING_TIMEOUT);
+    }
     var zones = new HashSet<ZoneId>();
     plan.zones().forEach(zone -> zones.add(zone.id()));
     questions.values().forEach(question -> zones.add(question.check().protection().zone()));
@@ -79,7 +109,8 @@ record GuardEvidence(
                   impact.inquiry(check.protection(), each.getKey(), check.neededUsage(impact)));
       entries.put(each.getKey(), new Entry(impact, needed, assessment));
     }
-    return new GuardEvidence(entries, begun, review.examinedNames(), rounds + 1);
+    var found = suspect.map(review::harm);
+    return new GuardEvidence(entries, begun, review.examinedNames(), found, watch, rounds + 1);
   }
 
   private static ChangeImpact analyzeWhole(

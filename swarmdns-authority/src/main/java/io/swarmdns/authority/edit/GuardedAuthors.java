@@ -1,11 +1,12 @@
 package io.swarmdns.authority.edit;
 
-import io.swarmdns.authority.guard.GuardedAuthor;
-import io.swarmdns.authority.guard.GuardedAuthor.Channel;
-import io.swarmdns.authority.settings.Guard;
+import io.swarmdns.authority.finding.Guard;
+import io.swarmdns.authority.state.GuardedAuthor;
+import io.swarmdns.authority.state.GuardedAuthor.Channel;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SubmitRequest;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 
@@ -32,7 +33,7 @@ public final class GuardedAuthors {
     }
     // The node with a zone file may be a backup node, whose claims are not trusted.
     return channel == Channel.FILE
-        ? new GuardedAuthor(channel, Set.of(), "", "", OptionalInt.empty())
+        ? new GuardedAuthor(channel, Set.of(), "", "", OptionalInt.empty(), List.of())
         : new GuardedAuthor(
             channel,
             overrides,
@@ -40,7 +41,8 @@ public final class GuardedAuthors {
             request.getApiKey(),
             request.hasJudgedSerial()
                 ? OptionalInt.of(request.getJudgedSerial())
-                : OptionalInt.empty());
+                : OptionalInt.empty(),
+            request.getChangeset().getZonesList());
   }
 
   private static Channel channel(SubmitRequest request) {

@@ -1,11 +1,13 @@
 package io.swarmdns.authority.edit;
 
 import com.google.protobuf.MessageLite;
+import io.swarmdns.authority.settings.DelegationSettings;
 import io.swarmdns.authority.settings.ManagedRRsets;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.FinishedChangeset;
 import io.swarmdns.proto.HistoryRecord.Source;
+import io.swarmdns.proto.ManagedDelegation;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.store.EditError;
 import io.swarmdns.zone.store.Proposal;
@@ -24,19 +26,25 @@ record ProposalChecks(GroupState state, int bodyBytesMax) {
         .or(() -> managedRejection(request, proposal));
   }
 
-  /// Rejects a change of a managed delegation, which the cluster would revert.
+  /// Rejects a change of a managed delegation, which the cluster would revert. A delegation that
+  /// was only a default ends instead.
   private Optional<Refused> managedRejection(EditRequest request, Proposal proposal) {
     var source = request.source().recorded();
     if (source != Source.CLIENT && source != Source.ZONE_FILE) {
       return Optional.empty();
     }
+    var delegations = new DelegationSettings(state.clusterSettings());
     for (var result : proposal.results()) {
       if (!(result instanceof ZoneResult.Edited edited)) {
         continue;
       }
       var managed = new ManagedRRsets(state.clusterSettings(), result.zone());
       for (var change : edited.changes()) {
-        var child = managed.childOf(change.owner(), change.type());
+        var child =
+            managed
+                .childOf(change.owner(), change.type())
+                .filter(
+                    zone -> delegations.of(zone).filter(ManagedDelegation::getByDefault).isEmpty());
         if (child.isPresent()
             && !Objects.equals(change.before(), change.after())
             && !proposal.derivedZones().contains(result.zone())) {

@@ -23,7 +23,7 @@ public record ZoneCompletion(GroupState state, SubmitRequest request) {
   private static final Logger LOG = LoggerFactory.getLogger(ZoneCompletion.class);
 
   static final String SETTINGS_IN_TRANSITION =
-      "the settings of a deleted zone of this name are being reassigned";
+      "the settings of a deleted zone of this name are being reassigned; retry in a moment";
 
   /// Takes over the edit's zone versions. A version that needs no change stays the same object.
   ///

@@ -7,9 +7,16 @@ import io.swarmdns.zone.text.RecordTypes;
 import java.util.Collection;
 import java.util.List;
 
-/// The codes of the warnings in replies, which docs/reference/api.md explains. Programs rely on a
-/// code, so it never changes.
+/// The codes of the findings in replies, which docs/reference/api.md explains. Programs rely on a
+/// code, so it never changes. A finding is advice, unless its code names the guard that refuses it.
 public enum FindingCode {
+  // Harm
+  PUBLIC_BELOW_PRIVATE(Guard.EXPOSURE),
+  PRIVATE_RECORDS_RESTORED(Guard.EXPOSURE),
+  WEAK_SECRET(Guard.EXPOSURE),
+  HIDES_PARENT(Guard.OUTAGE),
+  BOGUS_CHILD(Guard.OUTAGE),
+
   // Records
   RECORD,
   SPF_REMOVED,
@@ -61,7 +68,8 @@ public enum FindingCode {
   TTL_NOT_LOWERED,
   TTL_OUTLASTS_PERIOD,
 
-  // Signing by default
+  // The defaults of a new zone
+  DELEGATED_BY_DEFAULT,
   SIGNED_BY_DEFAULT,
   NOT_SIGNED,
 
@@ -74,6 +82,16 @@ public enum FindingCode {
   ACCESS,
   GUARD,
   SETTINGS;
+
+  private final String guard;
+
+  FindingCode() {
+    guard = "";
+  }
+
+  FindingCode(Guard refusing) {
+    guard = refusing.toString();
+  }
 
   /// Returns a warning about the request as a whole.
   public TextProblem of(String message) {
@@ -101,7 +119,7 @@ public enum FindingCode {
   }
 
   private TextProblem.Builder builder(String message) {
-    return TextProblem.newBuilder().setCode(toString()).setMessage(message);
+    return TextProblem.newBuilder().setCode(toString()).setGuard(guard).setMessage(message);
   }
 
   @Override

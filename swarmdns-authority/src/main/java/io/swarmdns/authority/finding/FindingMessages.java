@@ -30,7 +30,8 @@ public final class FindingMessages {
 
   public static TextProblem of(GuardRefusal refusal) {
     return TextProblem.newBuilder()
-        .setCode("guard-" + refusal.getGuard())
+        .setCode(refusal.getCode().isEmpty() ? "guard-" + refusal.getGuard() : refusal.getCode())
+        .setGuard(refusal.getGuard())
         .setOwner(refusal.getOwner())
         .setType(refusal.getType())
         .setMessage("guard " + refusal.getGuard() + ": " + refusal.getReason())

@@ -43,6 +43,26 @@ public record ConcurrentChanges(GroupContents state, Proposal own, ExaminedNames
     return published == null || committedAffect(zone, serial, published.current().serial());
   }
 
+  /// Whether a change of another zone affects the examined names. The content of a whole zone is
+  /// not known.
+  public boolean outdate(ZoneResult other) {
+    if (other instanceof ZoneResult.Edited edited) {
+      return affect(other.zone(), edited.changes());
+    }
+    boolean mayAddReferences = other.predecessor() != null && other.successor() != null;
+    return isLookedUp(other.zone().origin()) || (mayAddReferences && hasSearchedReferences());
+  }
+
+  private boolean hasSearchedReferences() {
+    return !examined.referenced().isEmpty() || !examined.referencedTrees().isEmpty();
+  }
+
+  /// Whether a name at or below the given one was read.
+  private boolean isLookedUp(DomainName top) {
+    var first = examined.lookedUp().ceiling(top);
+    return first != null && first.isAtOrBelow(top);
+  }
+
   private boolean committedAffect(ZoneId zone, int since, int publishedSerial) {
     int serial = publishedSerial;
     for (var step : state.history(zone).orElse(List.of())) {
@@ -69,7 +89,7 @@ public record ConcurrentChanges(GroupContents state, Proposal own, ExaminedNames
   private boolean addsReference(RRsetChange change) {
     if (change.after() != null && RrType.isPseudo(change.type()) && change.type() != RrType.ALIAS) {
       // The hosts of a pool are not part of the change.
-      return !examined.referenced().isEmpty() || !examined.referencedTrees().isEmpty();
+      return hasSearchedReferences();
     }
     return Dependencies.added(change).stream()
         .map(RecordTarget::target)
@@ -87,9 +107,8 @@ public record ConcurrentChanges(GroupContents state, Proposal own, ExaminedNames
       return examined.lookedUp().contains(origin);
     }
     var top = Dependencies.answeredTree(owner);
-    var first = examined.lookedUp().ceiling(top);
     // A name also decides whether its ancestors exist.
-    return (first != null && first.isAtOrBelow(top))
+    return isLookedUp(top)
         || top.upwards()
             .takeWhile(name -> !name.equals(origin))
             .anyMatch(examined.lookedUp()::contains);

@@ -1,8 +1,9 @@
 package io.swarmdns.authority.guard;
 
-import io.swarmdns.authority.settings.Guard;
+import io.swarmdns.authority.finding.Guard;
 import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.authority.state.GuardServices;
+import io.swarmdns.authority.state.GuardedAuthor;
 import io.swarmdns.authority.state.RecentDeletions;
 import io.swarmdns.proto.AnswerEffect;
 import io.swarmdns.proto.GuardRefusal;
@@ -111,7 +112,7 @@ public record GuardCheck(
   }
 
   public List<GuardRefusal> refusals(ChangeImpact impact, GuardServices.Usage usage) {
-    return Stream.of(Guard.values())
+    return Guard.OF_PROTECTION.stream()
         .filter(this::applies)
         .flatMap(guard -> refusal(guard, impact, usage).stream())
         .toList();
@@ -132,6 +133,7 @@ public record GuardCheck(
                       guard,
                       "the change affects locked records: " + named(locks.stream(), locks.size()),
                       locks));
+      case LOSS, EXPOSURE, OUTAGE, GUESS -> Optional.empty();
     };
   }
 

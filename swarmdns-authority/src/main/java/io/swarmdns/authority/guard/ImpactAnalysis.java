@@ -1,9 +1,10 @@
 package io.swarmdns.authority.guard;
 
-import io.swarmdns.authority.settings.Guard;
+import io.swarmdns.authority.finding.Guard;
 import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.authority.settings.ViewSettings;
 import io.swarmdns.authority.state.GroupContents;
+import io.swarmdns.authority.state.GuardedAuthor;
 import io.swarmdns.authority.state.PlannedZone;
 import io.swarmdns.authority.state.PlannedZone.Side;
 import io.swarmdns.authority.state.PlannedZones;

@@ -23,6 +23,9 @@ public record DefaultSigning(Settings cluster, ZoneId zone) {
   /// Returns the policy for the zone that an edit of the request creates; empty if the zone stays
   /// unsigned. The zone's content is checked after the creation.
   public Optional<String> policy(SubmitRequest request, ZoneEdit edit) {
+    if (edit.getSetup().getSign() && request.getByOwner()) {
+      return Optional.of(policyOfDefaults().filter(_ -> !edit.getPrivate()).orElse(""));
+    }
     // A node's zone files also describe the zones that the node served before it joined.
     if ((edit.hasSign() && !edit.getSign()) || !request.getFileAt().isEmpty()) {
       return Optional.empty();

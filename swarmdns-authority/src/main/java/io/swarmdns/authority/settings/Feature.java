@@ -11,7 +11,10 @@ public enum Feature {
   ABSENT_ZONES,
 
   /// The state of a node's vault includes the node's external vaults and retention period.
-  VAULT_CONFIGURATIONS;
+  VAULT_CONFIGURATIONS,
+
+  /// Every leader knows the guards that are always on, and ends a default delegation after an edit.
+  HARM_GUARDS;
 
   int level() {
     return FeatureLevel.CURRENT;

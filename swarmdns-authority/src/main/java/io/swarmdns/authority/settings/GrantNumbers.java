@@ -1,10 +1,13 @@
 package io.swarmdns.authority.settings;
 
+import io.swarmdns.proto.GrantInfo;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 
 /// Keeps the numbers of revoked grants from being reused, so that a repeated revocation cannot
 /// remove another grant. Numbers are recorded from feature level 12 on.
@@ -20,11 +23,23 @@ public final class GrantNumbers {
         .reduce(lastRevoked(now), Math::max);
   }
 
+  /// Returns all grants, in the order of their numbers.
+  public static List<GrantInfo> numbered(Settings now) {
+    return now.all(Kind.GRANT).stream()
+        .map(grant ->
+            GrantInfo.newBuilder()
+                .setNumber(number(grant.getKey()))
+                .setGrant(grant.getGrant())
+                .build())
+        .sorted(Comparator.comparingInt(GrantInfo::getNumber))
+        .toList();
+  }
+
   private static int lastRevoked(Settings now) {
     return now.get(KEY.getKind(), KEY.getName()).map(Setting::getLastGrant).orElse(0);
   }
 
-  private static int number(SettingKey grant) {
+  public static int number(SettingKey grant) {
     return Integer.parseInt(grant.getName());
   }
 

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.settings;
 
+import io.swarmdns.authority.finding.Guard;
 import io.swarmdns.proto.GuardEvent;
 import io.swarmdns.proto.ProtectionStatus;
 import io.swarmdns.proto.Setting;
@@ -71,7 +72,7 @@ public record Protection(Settings settings, ZoneId zone, ZoneProtection own) {
                 own.toBuilder()
                     .setProtect(isEnabled())
                     .setInUseSeconds((int) inUsePeriod().toSeconds()));
-    Stream.of(Guard.values())
+    Guard.OF_PROTECTION.stream()
         .flatMap(guard -> suspension(guard, nowMillis).stream())
         .forEach(status::addSuspensions);
     return status;

@@ -3,10 +3,13 @@ package io.swarmdns.authority.settings;
 import io.swarmdns.proto.View;
 import io.swarmdns.proto.ViewMatch;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /// Describes views in the audit log and in messages.
 public final class ViewText {
   private static final int ELEMENTS_SHOWN = 20;
+
+  private static final int USES_MAX = 10;
 
   private ViewText() {}
 
@@ -31,5 +34,11 @@ public final class ViewText {
     var shown = all.subList(0, Math.min(all.size(), ELEMENTS_SHOWN));
     var more = all.size() == shown.size() ? "" : " and " + (all.size() - shown.size()) + " more";
     return all.isEmpty() ? "" : "; " + title + " " + String.join(", ", shown) + more;
+  }
+
+  /// Lists the first of the zones or settings that depend on a view.
+  public static String ofUses(List<?> uses) {
+    return uses.stream().limit(USES_MAX).map(String::valueOf).collect(Collectors.joining(", "))
+        + (uses.size() > USES_MAX ? " and " + (uses.size() - USES_MAX) + " more" : "");
   }
 }

@@ -2,6 +2,7 @@ package io.swarmdns.authority.state;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.health.Verdict;
+import io.swarmdns.authority.settings.AssumedSettings;
 import io.swarmdns.authority.settings.DeletedZoneKeys;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.settings.ViewSettings;
@@ -90,9 +91,9 @@ public abstract sealed class GroupContents permits GroupState {
     deletedElsewhere = serials;
   }
 
-  /// The cluster-wide settings, which are stored in group 0.
+  /// The cluster-wide settings, which are stored in group 0, or a preview's [AssumedSettings].
   public Settings clusterSettings() {
-    return cluster.get();
+    return AssumedSettings.or(cluster.get());
   }
 
   /// Sets the source of the verdict of a health check, by the check's ID.

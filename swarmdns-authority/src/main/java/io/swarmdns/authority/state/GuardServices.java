@@ -1,12 +1,13 @@
 package io.swarmdns.authority.state;
 
-import io.swarmdns.authority.settings.Guard;
+import io.swarmdns.authority.finding.Guard;
 import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.proto.AnswerEffect;
 import io.swarmdns.proto.GuardEvent;
 import io.swarmdns.proto.NameReference;
 import io.swarmdns.proto.RRsetKey;
 import io.swarmdns.proto.RRsetUsage;
+import io.swarmdns.proto.TextProblem;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.RRsetChange;
@@ -79,6 +80,9 @@ public interface GuardServices {
     ///
     /// @param sinceMillis the references that already existed before this time are omitted
     List<NameReference> lostTargets(ZoneId zone, List<RRsetChange> changes, long sinceMillis);
+
+    /// Returns the findings of the guards that are always on. Blocks.
+    List<TextProblem> harm(GuardedAuthor author);
 
     ExaminedNames examinedNames();
   }

@@ -203,8 +203,9 @@ final class ForeignRRsets {
   }
 
   private static Refused refusal(ZoneVersion merged, EditError error, String cause) {
+    var remedy = error.advice().isEmpty() ? "see swarmctl record list" : error.advice();
     return ZoneMessages.refused(
-        Refused.Kind.INVALID, merged.id(), error.withAdvice(cause + "; see swarmctl record list"));
+        Refused.Kind.INVALID, merged.id(), error.withAdvice(cause + "; " + remedy));
   }
 
   /// The number of RRsets that stay although the file has other data for them.

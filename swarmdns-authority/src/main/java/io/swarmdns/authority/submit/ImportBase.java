@@ -73,7 +73,10 @@ public final class ImportBase implements AutoCloseable {
     requestsOverlay = header.getOverlay();
     isZoneStream = header.getZoneStream();
     // A restore under another name sets `restore_keys` to false.
-    declinesSigning = (header.hasSign() && !header.getSign()) || header.hasRestoreKeys();
+    declinesSigning =
+        (header.hasSign() && !header.getSign())
+            || header.hasRestoreKeys()
+            || header.getSetup().getSign();
     isRestore = header.getRestoreKeys();
     var restored = keys.restorable().filter(_ -> lease.isEmpty() && isRestore);
     restoresKeys = restored.isPresent();

@@ -119,8 +119,10 @@ record ImportRequests(GroupContext group, ZoneImport.Job job, ImportBase base) {
         zoneEdit()
             .setCreate(ZoneText.getDefaultInstance())
             .setSign(base.allowsDefaultSigning())
+            .setSetup(ZoneImport.setup(job.header()))
             .setPrivate(base.createsPrivate(loaded.version()));
-    return new Creation(submission(absent, zone).setRestoresKeys(base.restoresKeys()).build());
+    var request = submission(absent, zone).setRestoresKeys(base.restoresKeys()).build();
+    return new Creation(job.author().creation(request, loaded.version()));
   }
 
   private boolean isUnchanged(LoadedZoneText loaded) {

@@ -77,11 +77,21 @@ record PendingSignings(SettingsWriter settings, SubmitRequest edit, Map<ZoneId, 
       var before = now.get(Kind.PENDING_SIGNING, zone);
       before.ifPresentOrElse(change::addExpected, () -> change.addAbsent(key));
       var others = before.map(this::otherRequests).orElse(List.of());
-      var pending = PendingSigning.newBuilder().setPolicy(policy).addRequestIds(request());
+      var pending =
+          PendingSigning.newBuilder()
+              .setPolicy(policy)
+              .setRequested(isRequested(zone))
+              .addRequestIds(request());
       others.stream().limit(REQUESTS_MAX - 1).forEach(pending::addRequestIds);
       change.addSet(Setting.newBuilder().setKey(key).setPendingSigning(pending));
     });
     return Optional.of(change);
+  }
+
+  private boolean isRequested(ZoneId zone) {
+    return edit.getChangeset().getZonesList().stream()
+        .filter(each -> each.getSetup().getSign())
+        .anyMatch(each -> ZoneLocator.parseOrigin(each.getOrigin()).equals(Optional.of(zone)));
   }
 
   private List<ByteString> otherRequests(Setting setting) {
@@ -133,7 +143,7 @@ record PendingSignings(SettingsWriter settings, SubmitRequest edit, Map<ZoneId, 
     for (var each : committed.zones()) {
       var next = each.toBuilder();
       Optional.of(ZoneId.parse(each.getOrigin()))
-          .filter(policies::containsKey)
+          .filter(zone -> policies.containsKey(zone) && !isRequested(zone))
           .flatMap(this::notice)
           .ifPresent(next::setSigningNotice);
       zones.add(next.build());

@@ -4,6 +4,7 @@ import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.swarmdns.authority.edit.ChangesetRefused;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.leader.LeaderClient;
@@ -100,6 +101,7 @@ public record SettingsWriter(
         refused.getKind().name());
     return status(refused.getKind())
         .withDescription(Refusals.text(refused))
+        .withCause(refused.getKind() == Refused.Kind.GUARDED ? new ChangesetRefused(refused) : null)
         .asRuntimeException(trailers);
   }
 
@@ -148,11 +150,11 @@ public record SettingsWriter(
       if (change.isEmpty()) {
         return new Outcome.Committed();
       }
+      var wanted = change.get().build();
       var request =
-          change
-              .get()
+          wanted.toBuilder()
               .setAuthor(author)
-              .setComment(COMMENT.get())
+              .setComment((wanted.getComment() + " " + COMMENT.get()).strip())
               .setRequestId(EditRequest.newId(random))
               .build();
       last = submit(request);

@@ -7,6 +7,7 @@ import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SubmitRequest;
+import io.swarmdns.proto.ZoneSetup;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.SavedZone;
@@ -35,6 +36,11 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
   @FunctionalInterface
   public interface Author {
     SubmitRequest.Builder submission(Changeset changeset);
+
+    /// Judges and completes the request that creates a zone with this content.
+    default SubmitRequest creation(SubmitRequest request, ZoneVersion content) {
+      return request;
+    }
   }
 
   /// The parameters of one import.
@@ -49,6 +55,12 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
       ZoneSource source,
       String fileAt,
       ImportTracker tracker) {}
+
+  /// Returns the settings for the zone that an import creates. A restored zone keeps its privacy.
+  public static ZoneSetup setup(ImportHeader header) {
+    boolean isRestore = header.hasRestoreKeys() || header.getZoneStream();
+    return isRestore ? header.getSetup().toBuilder().setPublic(true).build() : header.getSetup();
+  }
 
   /// Runs an import and returns its outcome.
   ///

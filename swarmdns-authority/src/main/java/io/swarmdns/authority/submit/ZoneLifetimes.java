@@ -178,7 +178,11 @@ public record ZoneLifetimes(GroupContext rootGroup, SettingsWriter settings) {
     var delegations = new DelegationSettings(now);
     delegations.in(zone).forEach(setting -> change.addRemove(setting.getKey()));
     delegations.advance(zone, Stage.ACTIVE, Stage.REMOVING, change);
-    delegations.advance(zone, Stage.RESUMING, Stage.REMOVED, change);
+    now.get(Kind.DELEGATION, zone)
+        .filter(setting -> setting.getDelegation().getAwaitsCreation())
+        .ifPresentOrElse(
+            setting -> change.addExpected(setting).addRemove(setting.getKey()),
+            () -> delegations.advance(zone, Stage.RESUMING, Stage.REMOVED, change));
   }
 
   private Optional<Refused> change(

@@ -109,6 +109,7 @@ public record ZoneNameRegistry(
     var change = change(edit);
     return !change.isEmpty()
         && (group.number() != 0
+            || edit.getNewZoneSettingsCount() > 0
             || change.all().stream().anyMatch(lifetimes()::hasSettings)
             || change.created().stream().anyMatch(privacy()::isPrivate)
             || !ZonePrivacy.privateZones(edit).isEmpty()
@@ -144,8 +145,8 @@ public record ZoneNameRegistry(
 
   /// Reserves the zone names that an edit needs and runs the edit. Afterwards, marks the new zones
   /// as created, and releases the names that are no longer needed. The settings of each name are
-  /// reconciled before and after the edit; see [ZoneLifetimes], [ZonePrivacy] and
-  /// [PendingSignings]. Blocks.
+  /// reconciled before and after the edit; see [ZoneLifetimes], [ZonePrivacy], [NewZoneSettings]
+  /// and [PendingSignings]. Blocks.
   ///
   /// @param edit identifies the affected zones; their content can be sent separately
   EditOutcome withNames(SubmitRequest edit, Work work) throws InterruptedException {
@@ -163,8 +164,11 @@ public record ZoneNameRegistry(
       return new EditOutcome.Rejected(notStored.get());
     }
     var warnings = warnings(edit);
+    Work configured = () -> new NewZoneSettings(settings, edit).create(work);
     Work reserved =
-        group.number() == 0 || change.isEmpty() ? work : () -> withReservation(change, work);
+        group.number() == 0 || change.isEmpty()
+            ? configured
+            : () -> withReservation(change, configured);
     var outcome = privacy().create(edit, change.created(), reserved);
     if (outcome instanceof EditOutcome.Committed committed) {
       warnings.forEach(LOG::warn);

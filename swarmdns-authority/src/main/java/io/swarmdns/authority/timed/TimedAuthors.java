@@ -2,7 +2,7 @@ package io.swarmdns.authority.timed;
 
 import io.swarmdns.authority.acl.ApiKeyScope;
 import io.swarmdns.authority.acl.ZoneSelection;
-import io.swarmdns.authority.settings.Guard;
+import io.swarmdns.authority.finding.Guard;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.AdminPolicy.Level;

@@ -136,6 +136,10 @@ final class ProposalQueue {
     }
   }
 
+  boolean contains(Proposal proposal) {
+    return proposals.contains(proposal);
+  }
+
   boolean isNewest(Proposal proposal) {
     return proposals.peekLast() == proposal;
   }

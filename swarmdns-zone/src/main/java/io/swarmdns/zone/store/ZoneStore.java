@@ -461,6 +461,11 @@ public final class ZoneStore {
         .toList();
   }
 
+  /// Whether a proposal has been neither published nor discarded.
+  public synchronized boolean isPending(Proposal proposal) {
+    return proposals.contains(proposal);
+  }
+
   /// Waits until the changes of a zone that are pending now have been published or discarded. The
   /// listeners know the returned version, unless the wait has timed out.
   ///

@@ -9,6 +9,7 @@ import io.swarmdns.proto.Declarations;
 import io.swarmdns.proto.DeclaredZone;
 import io.swarmdns.proto.FollowPrimariesRequest;
 import io.swarmdns.proto.PrimarySource.Trust;
+import io.swarmdns.proto.ZoneSetup;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -122,6 +123,7 @@ record ZoneTransferPlan(
               .setSource(
                   source
                       .request()
+                      .setSetup(ZoneSetup.newBuilder().setPublic(!zone.isPrivate()))
                       .addAllUpdateKeys(
                           zone.isCatalog()
                               ? List.of()

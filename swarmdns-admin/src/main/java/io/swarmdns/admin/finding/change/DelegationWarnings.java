@@ -11,7 +11,7 @@ import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.SettingKey.Kind;
-import io.swarmdns.proto.ZoneEdit;
+import io.swarmdns.proto.ZoneSetup;
 import io.swarmdns.system.Plural;
 import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
@@ -45,18 +45,24 @@ public final class DelegationWarnings {
   /// Selects the warnings about a zone that remain once its planned or restored delegation exists.
   public static Predicate<Problem> remaining(ImportHeader header, AdminContext context) {
     boolean isRestored = header.getRestoreKeys() && resumes(Arguments.zone(header), context);
-    return isRestored || header.getPlannedDelegationsOrDefault(header.getOrigin(), false)
-        ? DelegationWarnings::remains
-        : _ -> true;
+    return isRestored || isPlanned(header) ? DelegationWarnings::remains : _ -> true;
   }
 
   public static Predicate<Problem> remaining(Changeset changeset, ZoneId zone) {
     return isPlanned(changeset, zone) ? DelegationWarnings::remains : _ -> true;
   }
 
+  /// The judgement of a zone's setup reports a delegation that is needed but not possible.
+  public static boolean isPlanned(ImportHeader header) {
+    return header.getSetup().getDelegation() != ZoneSetup.Delegation.NONE
+        || header.getPlannedDelegationsOrDefault(header.getOrigin(), false);
+  }
+
   public static boolean isPlanned(Changeset changeset, ZoneId zone) {
     return changeset.getZonesList().stream()
-        .filter(ZoneEdit::getPlannedDelegation)
+        .filter(edit ->
+            edit.getPlannedDelegation()
+                || edit.getSetup().getDelegation() != ZoneSetup.Delegation.NONE)
         .anyMatch(edit -> ZoneLocator.parseOrigin(edit.getOrigin()).equals(Optional.of(zone)));
   }
 

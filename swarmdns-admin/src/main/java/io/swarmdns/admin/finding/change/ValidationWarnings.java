@@ -34,7 +34,7 @@ public record ValidationWarnings(AdminContext context) {
   /// Returns the warning that [#of] will report once the zone is stored.
   Optional<Problem> ofProposed(ZoneVersion zone) {
     var id = zone.id();
-    var parents = context.parents().forProposed(zone);
+    var parents = context.parents().assuming(id, zone.isPrivate());
     if (id.isInDefaultView() && !zone.isPrivate()) {
       return parents.missingDelegation(id);
     }

@@ -33,9 +33,7 @@ public record WholeZoneWarnings(AdminContext context, GroupContext group) {
 
   private boolean concerns(ZoneEdit edit) {
     if (!isWholeZone(edit) && !edit.getRemove()) {
-      return new PrivateHistoryWarning(group.state(), context.clusterSettings())
-          .of(edit)
-          .isPresent();
+      return false;
     }
     var zone = ZoneLocator.parseOrigin(edit.getOrigin()).orElse(null);
     if (zone == null) {
@@ -52,9 +50,6 @@ public record WholeZoneWarnings(AdminContext context, GroupContext group) {
     var warnings = new ArrayList<TextProblem>();
     var settings = context.clusterSettings();
     for (var edit : changeset.getZonesList()) {
-      new PrivateHistoryWarning(group.state(), settings)
-          .of(edit)
-          .ifPresent(text -> warnings.add(FindingCode.ZONE.of(text)));
       var deleted = ZoneLocator.parseOrigin(edit.getOrigin()).filter(_ -> edit.getRemove());
       if (deleted.isPresent()) {
         warnings.addAll(new ViewWarnings(context).ofDeleting(deleted.get()));

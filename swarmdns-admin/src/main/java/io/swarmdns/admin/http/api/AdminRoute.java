@@ -20,6 +20,7 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.proto.ApplySettingsReply;
 import io.swarmdns.proto.PutKeysReply;
+import io.swarmdns.proto.Refused;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -98,7 +99,9 @@ record AdminRoute<Q, R>(AdminOperation<Q, R> row, AdminOperation.HttpRoute http)
       call.awaitReplyMemory();
     }
     var request = emptyRequest().newBuilderForType();
-    AdminRoutes.read(arguments(call, body(call, shown)), request);
+    var arguments = arguments(call, body(call, shown));
+    ExplicitLists.read(arguments, request.getDescriptorForType());
+    AdminRoutes.read(arguments, request);
     Paging.prepare(call, request);
     var replies = new ArrayList<R>();
     ClientCalls.blockingServerStreamingCall(
@@ -113,7 +116,9 @@ record AdminRoute<Q, R>(AdminOperation<Q, R> row, AdminOperation.HttpRoute http)
     }
     var reply = (Message) replies.getFirst();
     requireSuccess(reply);
-    call.reply(isGet() && !http.item().isEmpty() ? item(call, reply) : Paging.page(call, reply));
+    call.reply(
+        isGet() && !http.item().isEmpty() ? item(call, reply) : Paging.page(call, reply),
+        ExplicitLists::shown);
   }
 
   private JsonObject body(ApiCall call, Optional<Descriptor> shown)
@@ -162,6 +167,7 @@ record AdminRoute<Q, R>(AdminOperation<Q, R> row, AdminOperation.HttpRoute http)
     if (isGet()) {
       Paging.PARAMETERS.forEach(parameters::remove);
     }
+    parameters.remove("strict"); // Every request is strict; see ExplicitLists.
     parameters.forEach((name, values) ->
         put(
             all,
@@ -243,6 +249,14 @@ record AdminRoute<Q, R>(AdminOperation<Q, R> row, AdminOperation.HttpRoute http)
 
   /// Turns the rejections that some replies contain into an error status.
   private static void requireSuccess(Message reply) {
+    if (reply instanceof ApplySettingsReply settings) {
+      var refusals =
+          settings.getDiagnosticsList().stream().filter(it -> !it.getGuard().isEmpty()).toList();
+      if (!refusals.isEmpty() && refusals.size() == settings.getErrorsCount()) {
+        throw ApiException.of(
+            Refused.newBuilder().setKind(Refused.Kind.GUARDED).addAllProblems(refusals).build());
+      }
+    }
     var problems =
         switch (reply) {
           case PutKeysReply keys ->

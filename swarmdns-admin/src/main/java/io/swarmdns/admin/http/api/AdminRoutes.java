@@ -11,7 +11,6 @@ import io.swarmdns.admin.http.Route;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Exposes calls of the admin service directly over HTTP, using the protobuf JSON mapping.
 public final class AdminRoutes {
@@ -27,11 +26,10 @@ public final class AdminRoutes {
     all.stream()
         .filter(AdminRoute::isGet)
         .forEach(route -> shown.put(route.path(), route.replyType()));
-    var routes =
-        all.stream()
-            .map(route -> route.route(Optional.ofNullable(shown.get(route.path()))))
-            .map(Paging::declare);
-    return Stream.concat(routes, Stream.of(GrantRoute.route())).toList();
+    return all.stream()
+        .map(route -> route.route(Optional.ofNullable(shown.get(route.path()))))
+        .map(Paging::declare)
+        .toList();
   }
 
   /// Removes the fields that only a GET returns, so that its body is accepted by PUT.

@@ -56,7 +56,7 @@ public final class ChangeRoutes {
             .withRequest(Route.Body.untyped("text/plain"))
             .withReplyType(ChangeResult.getDescriptor()),
         Route.of(
-                "POST zones/{zone}/copy?to&private&sign&group&comment&dry_run 201",
+                "POST zones/{zone}/copy?to&private&sign&group&comment&dry_run&override 201",
                 ZONES,
                 "Creates the zone 'to' with the records of this zone",
                 ChangeRoutes::copy)
@@ -184,7 +184,7 @@ public final class ChangeRoutes {
     var target = typed.isInDefaultView() ? call.zone().withOrigin(typed.origin()) : typed;
     call.requireZone(target);
     var header =
-        new ImportAction(call, List.of())
+        new ImportAction(call, overrides(call))
             .header()
             .setOrigin(target.toString())
             .setCopyOf(call.zone().toString())

@@ -19,6 +19,7 @@ import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZonePlan;
+import io.swarmdns.proto.ZoneSetup;
 import io.swarmdns.raft.ratis.RatisLogOptions.DiskReserve;
 import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
@@ -139,6 +140,7 @@ record ImportAction(ApiCall call, List<String> overrides) {
             .addAllOverride(overrides)
             .setComment(call.parameter("comment"))
             .setPrivate(call.flag("private", false))
+            .setSetup(ZoneSetup.newBuilder().setPublic(!call.flag("private", true)))
             .setMustBeNew(call.flag("must_be_new", false));
     if (!call.flag("sign", true)) {
       header.setSign(false);

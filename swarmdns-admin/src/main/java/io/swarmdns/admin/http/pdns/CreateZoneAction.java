@@ -13,6 +13,7 @@ import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.proto.RRsetPatch;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZonePlan;
+import io.swarmdns.proto.ZoneSetup;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.RdataText;
@@ -107,16 +108,23 @@ record CreateZoneAction(ApiCall call, ZoneId zone, JsonFields fields) {
   static void createEmpty(ApiCall call, ZoneInfo zone) throws IOException, InterruptedException {
     call.edits()
         .importZone(
-            header(call.zone()).setPrivate(zone.getPrivate()).setSign(false),
+            header(call.zone())
+                .setPrivate(zone.getPrivate())
+                .setSetup(ZoneSetup.newBuilder().setPublic(true))
+                .setSign(false),
             chunks(NewZoneText.placeholderSoa() + NewZoneText.PLACEHOLDER_NS));
   }
 
   /// Secondary zones and catalogs also start as an import, but the zone defaults do not sign them.
   private ImportHeader.Builder header() {
-    var header = header(zone).setPrivate(fields.flag("private", false));
+    var header = header(zone).setPrivate(fields.flag("private", false)).setSetup(setup(fields));
     var kind = ZoneProperties.kind(fields.text("kind"));
     boolean isPrimary = kind.equals("Native") || kind.equals("Master");
     return isPrimary && fields.flag("dnssec", true) ? header : header.setSign(false);
+  }
+
+  static ZoneSetup.Builder setup(JsonFields fields) {
+    return ZoneSetup.newBuilder().setPublic(!fields.flag("private", true));
   }
 
   private static ImportHeader.Builder header(ZoneId zone) {

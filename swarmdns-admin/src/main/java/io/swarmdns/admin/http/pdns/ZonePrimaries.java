@@ -125,7 +125,11 @@ record ZonePrimaries(ApiCall call, JsonFields fields, ZoneJson now) {
   }
 
   void followAsNew() {
-    follow(request().setMustBeNew(true).setPrivate(fields.flag("private", false)));
+    follow(
+        request()
+            .setMustBeNew(true)
+            .setPrivate(fields.flag("private", false))
+            .setSetup(CreateZoneAction.setup(fields)));
   }
 
   private FollowPrimariesRequest.Builder request() {

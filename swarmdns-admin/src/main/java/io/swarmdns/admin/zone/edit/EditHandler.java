@@ -1,5 +1,6 @@
 package io.swarmdns.admin.zone.edit;
 
+import io.grpc.BindableService;
 import io.grpc.Context;
 import io.swarmdns.admin.finding.change.AliasWarnings;
 import io.swarmdns.admin.finding.change.ChangeWarnings;
@@ -13,6 +14,7 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.admin.rpc.HistoryAccess;
 import io.swarmdns.admin.rpc.ZoneNotFound;
+import io.swarmdns.admin.zone.setup.ZoneCreation;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.submit.GroupContext;
@@ -31,8 +33,10 @@ import io.swarmdns.proto.Wait;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.ZoneResult;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +54,8 @@ public record EditHandler(
     GroupContext group,
     ZoneNameRegistry names,
     CallExecutor calls,
-    NameLookups lookups) {
+    NameLookups lookups,
+    BindableService service) {
 
   private static final int WARNINGS_PER_MESSAGE = 100;
 
@@ -63,8 +68,9 @@ public record EditHandler(
     }
     var submission = submission(actor, request).build();
     if (names.needsReservation(submission)
+        || hasSetup(submission)
         || wholeZoneWarnings().concerns(request.getChangeset())) {
-      calls.run(responses, () -> submit(submission, request, responses));
+      calls.run(responses, () -> submit(actor, submission, request, responses));
       return;
     }
     var caller = Context.current();
@@ -86,7 +92,7 @@ public record EditHandler(
       sendOutcome(new EditOutcome.Rejected(rejection.get()), request, responses);
       return;
     }
-    submit(submission(actor, request).setBulk(true).build(), request, responses);
+    submit(actor, submission(actor, request).setBulk(true).build(), request, responses);
   }
 
   /// A follower can check a change only after it has learned of the commit.
@@ -120,10 +126,16 @@ public record EditHandler(
   }
 
   private void submit(
-      SubmitRequest submission, EditRequest request, ResponseStream<EditProgress> responses)
+      Actor actor,
+      SubmitRequest submission,
+      EditRequest request,
+      ResponseStream<EditProgress> responses)
       throws InterruptedException {
+    var creation = creation(actor);
+    var completed = withSetup(creation, submission);
     var warnings = new ArrayList<>(warningsBefore(submission));
-    var outcome = names.submit(submission);
+    warnings.addAll(creation.findings());
+    var outcome = names.submit(completed);
     for (var zone : zones(request.getChangeset(), WholeZoneWarnings::isWholeZone).toList()) {
       warnings.addAll(
           wholeZoneWarnings()
@@ -134,6 +146,38 @@ public record EditHandler(
           EditReplies.of(ImportProgress.newBuilder().addAllDiagnostics(warnings).build()));
     }
     sendOutcome(outcome, request, responses);
+  }
+
+  public ZoneCreation creation(Actor actor) {
+    return new ZoneCreation(context, service, actor);
+  }
+
+  private static boolean hasSetup(SubmitRequest submission) {
+    return submission.getChangeset().getZonesList().stream().anyMatch(ZoneCreation::concerns);
+  }
+
+  /// Judges the settings of the zones that an edit creates. The leader rejects an invalid edit.
+  SubmitRequest withSetup(ZoneCreation creation, SubmitRequest submission) {
+    if (!hasSetup(submission)) {
+      return submission;
+    }
+    var contents = new HashMap<ZoneId, ZoneCreation.Content>();
+    var _ =
+        group
+            .preview()
+            .preview(
+                submission,
+                proposal -> {
+                  for (var result : proposal.results()) {
+                    if (result instanceof ZoneResult.Replaced whole
+                        && whole.predecessor() == null) {
+                      contents.put(
+                          whole.zone(),
+                          ZoneCreation.Content.of(whole.version(), group.store().hasher()));
+                    }
+                  }
+                });
+    return creation.complete(submission, contents);
   }
 
   /// Returns the warnings that depend on the state before an edit.

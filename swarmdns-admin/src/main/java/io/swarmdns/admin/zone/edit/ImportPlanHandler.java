@@ -39,7 +39,7 @@ public record ImportPlanHandler(EditHandler edits) {
       throws IOException, InterruptedException {
     var job =
         new ZoneImport.Job(
-            changeset -> actor.submission(changeset, Wait.COMMITTED),
+            edits.creation(actor).author(Wait.COMMITTED, tracker),
             header,
             zone,
             source,
@@ -102,8 +102,7 @@ public record ImportPlanHandler(EditHandler edits) {
           };
       summary.addAllWarnings(lookups.get());
       judge(base, stored, summary);
-      if (base.isNew()
-          && job.header().getPlannedDelegationsOrDefault(job.header().getOrigin(), false)) {
+      if (base.isNew() && DelegationWarnings.isPlanned(job.header())) {
         var side = ChildSides.ofNewZone(stored, edits.group().store().hasher());
         summary.addAllDelegationRrsets(side.getRrsetsList());
       }

@@ -102,7 +102,13 @@ public record PlanHandler(EditHandler edits) {
       planned.get().close();
     }
     addUnchangedZones(submission.getChangeset(), plans);
-    plans.getFirst().summary().addAllDiagnostics(edits.warningsBefore(submission));
+    var creation = edits.creation(actor);
+    var _ = edits.withSetup(creation, submission);
+    plans
+        .getFirst()
+        .summary()
+        .addAllDiagnostics(edits.warningsBefore(submission))
+        .addAllDiagnostics(creation.findings());
 
     return new EditPlan(Optional.empty(), plans);
   }
@@ -139,7 +145,9 @@ public record PlanHandler(EditHandler edits) {
     for (var edit : submission.getChangeset().getZonesList()) {
       var id = Arguments.zone(edit.getOrigin());
       var summary = created.get(id);
-      if (summary != null && new DefaultSigning(cluster, id).policy(submission, edit).isPresent()) {
+      if (summary != null
+          && !edit.getSetup().getSign()
+          && new DefaultSigning(cluster, id).policy(submission, edit).isPresent()) {
         zones
             .find(id)
             .flatMap(zone -> zone.version(PlannedZone.Side.AFTER))

@@ -3,6 +3,7 @@ package io.swarmdns.admin.zone.edit;
 import io.swarmdns.authority.state.PlannedZone;
 import io.swarmdns.authority.state.PlannedZone.Side;
 import io.swarmdns.authority.state.ZoneMessages;
+import io.swarmdns.authority.submit.ZoneImport;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.ZoneDifference;
 import io.swarmdns.zone.name.RrType;
@@ -54,8 +55,19 @@ public final class ZoneDifferences {
             .addAllChanges(ZoneMessages.message(changes).getChangesList())
             .addAllOverride(header.getOverrideList())
             .setPlannedGuards(header.getPlannedGuards())
+            .setSetup(ZoneImport.setup(header))
             .build();
     return Optional.of(difference).filter(it -> it.getSerializedSize() <= BYTES_MAX);
+  }
+
+  /// Returns the parts of the import's header that a difference carries.
+  public static ImportHeader header(ZoneDifference difference) {
+    return ImportHeader.newBuilder()
+        .setOrigin(difference.getOrigin())
+        .addAllOverride(difference.getOverrideList())
+        .setPlannedGuards(difference.getPlannedGuards())
+        .setSetup(difference.getSetup())
+        .build();
   }
 
   private static ZoneNotes marks(PlannedZone zone, Side side) {

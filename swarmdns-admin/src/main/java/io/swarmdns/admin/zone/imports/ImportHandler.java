@@ -115,7 +115,7 @@ public final class ImportHandler {
               throws Exception {
             var job =
                 new ZoneImport.Job(
-                    changeset -> actor.submission(changeset, header.getWait()),
+                    handlers.edits().creation(actor).author(header.getWait(), tracker),
                     age.currentHeader(),
                     zone,
                     source(actor, handlers, header, text, tracker),

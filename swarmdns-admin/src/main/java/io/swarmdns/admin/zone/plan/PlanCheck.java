@@ -67,7 +67,7 @@ final class PlanCheck {
                 .setOrigin(local.id().toString())
                 .setFromSerial(zone.version(Side.BEFORE).map(ZoneVersion::serial).orElse(0))
                 .addAllWarnings(ChangeWarnings.withOverlays(plan, warnings, local.id()));
-        var author = EffectPreview.author(actor, local.difference().getOverrideList());
+        var author = EffectPreview.author(actor, ZoneDifferences.header(local.difference()));
         effects
             .judge(local.state(), zone, author, local.difference().getPlannedGuards())
             .addTo(summary);

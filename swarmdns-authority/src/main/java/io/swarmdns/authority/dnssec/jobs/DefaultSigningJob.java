@@ -149,8 +149,10 @@ final class DefaultSigningJob implements GroupEvents.Listener {
     var refusal =
         creation.isEmpty()
             ? Optional.of("its history no longer contains its creation; run swarmctl zone sign")
-            : new DefaultSigningCheck(context.cluster(), parents)
-                .refusal(zone.id(), pending.getPolicy());
+            : pending.getRequested()
+                ? Optional.<String>empty() // The creation has passed the checks.
+                : new DefaultSigningCheck(context.cluster(), parents)
+                    .refusal(zone.id(), pending.getPolicy());
     if (refusal.isEmpty()) {
       operations.signByDefault(AUTHOR, zone.id(), setting);
       return;

@@ -29,8 +29,13 @@ public record DefaultSigningCheck(Settings cluster, ParentZones parents) {
   /// Returns the reason why the zone must stay unsigned, with a remedy.
   public Optional<String> refusal(ZoneId zone, String policy) {
     return DefaultSigning.missingPolicy(cluster, policy)
-        .or(() -> SigningPolicyCheck.problem(zone, cluster.signingPolicy(policy)))
         .or(() -> retainedKeys(zone))
+        .or(() -> obstacle(zone, policy));
+  }
+
+  /// Like [#refusal], for a zone whose author requests new keys.
+  public Optional<String> obstacle(ZoneId zone, String policy) {
+    return SigningPolicyCheck.problem(zone, cluster.signingPolicy(policy))
         .or(() -> parentDs(zone, policy));
   }
 

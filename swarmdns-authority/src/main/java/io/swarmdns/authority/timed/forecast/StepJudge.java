@@ -2,15 +2,15 @@ package io.swarmdns.authority.timed.forecast;
 
 import io.swarmdns.authority.edit.ChangesetRefused;
 import io.swarmdns.authority.edit.GuardedAuthors;
+import io.swarmdns.authority.finding.Guard;
 import io.swarmdns.authority.guard.EffectText;
 import io.swarmdns.authority.guard.GuardCheck;
-import io.swarmdns.authority.guard.GuardedAuthor;
 import io.swarmdns.authority.guard.ImpactAnalysis;
-import io.swarmdns.authority.settings.Guard;
 import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.GuardServices.Assessment;
 import io.swarmdns.authority.state.GuardServices.Review;
+import io.swarmdns.authority.state.GuardedAuthor;
 import io.swarmdns.authority.state.PlannedZone.Side;
 import io.swarmdns.authority.state.PlannedZones;
 import io.swarmdns.authority.state.RecentDeletions;

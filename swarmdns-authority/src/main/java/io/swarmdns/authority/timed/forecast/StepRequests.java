@@ -1,6 +1,6 @@
 package io.swarmdns.authority.timed.forecast;
 
-import io.swarmdns.authority.settings.Guard;
+import io.swarmdns.authority.finding.Guard;
 import io.swarmdns.authority.timed.TimedAuthors;
 import io.swarmdns.authority.timed.TimedChange;
 import io.swarmdns.authority.timed.TimedRequests;

@@ -2,8 +2,8 @@ package io.swarmdns.authority.timed.jobs;
 
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
+import io.swarmdns.authority.finding.Guard;
 import io.swarmdns.authority.jobs.JobContext;
-import io.swarmdns.authority.settings.Guard;
 import io.swarmdns.authority.state.ChangeSources;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.Submissions;

@@ -1,8 +1,9 @@
-package io.swarmdns.admin.access;
+package io.swarmdns.admin.finding.setting;
 
 import io.swarmdns.admin.rpc.GrantValidator;
 import io.swarmdns.authority.acl.ZoneSelection;
 import io.swarmdns.authority.finding.FindingCode;
+import io.swarmdns.authority.settings.GrantNumbers;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.Grant;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 /// @param settings the settings that contain the grant
 /// @param plannedZones the zones that are about to be created
 public record GrantAdvice(ZoneLocator locator, Settings settings, Set<ZoneId> plannedZones) {
-  public List<TextProblem> of(Grant grant) {
+  List<TextProblem> of(Grant grant) {
     var privacyCode =
         grant.getVerbsList().contains(Verb.QUERY)
             ? FindingCode.GRANT_WITHOUT_EFFECT
@@ -31,12 +32,25 @@ public record GrantAdvice(ZoneLocator locator, Settings settings, Set<ZoneId> pl
     var zone = grant.getZonesCount() == 1 ? grant.getZones(0) : "";
     return Stream.of(
             FindingCode.GRANT_OVERRIDDEN.of(
-                OverriddenGrants.warning(grant, GrantHandler.numbered(settings)).orElse("")),
+                OverriddenGrants.warning(grant, GrantNumbers.numbered(settings)).orElse("")),
             advice(grant),
-            privacyCode.of(privacyAdvice(grant)))
+            privacyCode.of(privacyAdvice(grant)),
+            FindingCode.OPEN_GRANT.of(
+                isForAnybody(grant) && !grant.getVerbsList().contains(Verb.UPDATE)
+                    ? "this grant has neither keys nor networks, so it applies to anybody"
+                    : ""))
         .filter(each -> !each.getMessage().isEmpty())
         .map(each -> each.toBuilder().setZone(zone).build())
         .toList();
+  }
+
+  private static String noun(Grant grant) {
+    return grant.getException() ? "exception" : "grant";
+  }
+
+  /// Returns whether the grant is open because its lists of keys and networks are empty.
+  public static boolean isForAnybody(Grant grant) {
+    return acceptsUnsigned(grant) && grant.getNetworksCount() == 0;
   }
 
   /// Returns whether every client matches the grant.
@@ -109,12 +123,10 @@ public record GrantAdvice(ZoneLocator locator, Settings settings, Set<ZoneId> pl
     if (!zone.origin().equals(DomainName.ROOT)) {
       return ("this %s has no effect on %s yet, because the zone is not private;"
               + " make it private with: swarmctl zone set %2$s --private")
-          .formatted(GrantHandler.noun(grant), ShellCommand.word(zone));
+          .formatted(noun(grant), ShellCommand.word(zone));
     }
     return grant.getIncludePrivate() || grant.getException()
-        ? "this "
-            + GrantHandler.noun(grant)
-            + " has no effect yet, because it covers no private zone"
+        ? "this " + noun(grant) + " has no effect yet, because it covers no private zone"
         : "this grant has no effect, because it names no private zone;"
             + " to cover all private zones, use --include-private";
   }

@@ -1,9 +1,11 @@
-package io.swarmdns.authority.guard;
+package io.swarmdns.authority.state;
 
-import io.swarmdns.authority.settings.Guard;
+import io.swarmdns.authority.finding.Guard;
 import io.swarmdns.authority.settings.Protection;
+import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.system.ShellCommand;
 import io.swarmdns.zone.name.ZoneId;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 
@@ -12,14 +14,16 @@ import java.util.Set;
 /// @param tsigKey the key of an UPDATE; otherwise empty
 /// @param apiKey the name of the author's API key, or empty
 /// @param judgedSerial the zone's serial when the request passed the guards as part of a plan
+/// @param edits the edits as the author has sent them
 public record GuardedAuthor(
     Channel channel,
     Set<Guard> overrides,
     String tsigKey,
     String apiKey,
-    OptionalInt judgedSerial) {
+    OptionalInt judgedSerial,
+    List<ZoneEdit> edits) {
   public static final GuardedAuthor CLUSTER =
-      new GuardedAuthor(Channel.CLUSTER, Set.of(), "", "", OptionalInt.empty());
+      new GuardedAuthor(Channel.CLUSTER, Set.of(), "", "", OptionalInt.empty(), List.of());
 
   /// The way in which a change arrives.
   public enum Channel {
@@ -35,7 +39,7 @@ public record GuardedAuthor(
   }
 
   /// Whether a guard judges this author, unless it is overridden or suspended.
-  boolean isSubjectTo(Guard guard, Protection protection) {
+  public boolean isSubjectTo(Guard guard, Protection protection) {
     if (channel == Channel.TRANSFER && guard != Guard.MASS_DELETION) {
       return false;
     }
@@ -53,7 +57,7 @@ public record GuardedAuthor(
             && !protection.own().getExemptApiKeysList().contains(apiKey));
   }
 
-  String remedy(Guard guard, ZoneId zone) {
+  public String remedy(Guard guard, ZoneId zone) {
     var command =
         guard == Guard.LOCKED
             ? ShellCommand.of("swarmctl record unlock", zone, "NAME", "TYPE")

@@ -1,13 +1,13 @@
-package io.swarmdns.admin.view;
+package io.swarmdns.admin.finding.setting;
 
-import io.swarmdns.admin.rpc.AdminContext;
-import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.authority.finding.FindingCode;
+import io.swarmdns.authority.settings.SettingReferences;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.settings.ViewSettings;
 import io.swarmdns.authority.settings.ViewText;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.View;
-import io.swarmdns.proto.ViewInfo;
 import io.swarmdns.proto.ViewMatch;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.Prefix;
@@ -17,50 +17,43 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Describes views with their warnings, for one state of the settings.
-final class ViewReport {
-  private final AdminContext context;
-  private final Settings settings;
-  private final ZoneVisibility visibility;
-  private final Map<String, Long> zoneCounts;
-
-  ViewReport(AdminContext context) {
-    this.context = context;
-    settings = context.clusterSettings();
-    visibility = ZoneVisibility.ofCaller(context);
-    zoneCounts =
-        context
-            .locator()
-            .names()
-            .distinct()
-            .filter(visibility)
-            .collect(Collectors.groupingBy(ZoneId::view, Collectors.counting()));
-  }
-
-  List<View> views() {
-    return settings.views();
-  }
+/// Finds the parts of views that have no effect, for one state of the settings.
+///
+/// @param exists tests whether a zone exists, or is about to be created
+public record ViewChecks(Settings settings, Predicate<ZoneId> exists) {
 
   /// Returns a warning for each view that earlier views shadow completely, by name.
-  Map<String, String> shadowed() {
+  public Map<String, TextProblem> shadowed() {
     var warning =
         "view %s is never used, because earlier views match all its clients; move it with swarmctl view set %<s --before VIEW";
-    return ViewSettings.views(settings).shadowed().stream()
-        .collect(Collectors.toMap(name -> name, warning::formatted, (one, _) -> one, TreeMap::new));
+    var byName = new TreeMap<String, TextProblem>();
+    ViewSettings.views(settings)
+        .shadowed()
+        .forEach(name -> byName.put(name, FindingCode.ACCESS.of(warning.formatted(name))));
+    return byName;
   }
 
-  ViewInfo.Builder info(View view) {
-    var info = ViewInfo.newBuilder().setView(view);
-    info.getViewBuilder()
-        .clearReferences()
-        .addAllReferences(
-            view.getReferencesList().stream()
-                .filter(zone -> visibility.test(ZoneId.parse(zone)))
-                .toList());
-    Stream.of(
+  List<TextProblem> ofChange(Settings before, View view) {
+    var findings = new ArrayList<>(of(view));
+    var key = Settings.key(Kind.VIEW, view.getName());
+    if (!before.byKey().containsKey(key)) {
+      var permissions = new ArrayList<>(new SettingReferences(before).usersOf(key));
+      permissions.retainAll(new SettingReferences(settings).usersOf(key));
+      if (!permissions.isEmpty()) {
+        findings.add(
+            FindingCode.ACCESS.of(
+                "these existing permissions name view %s and now take effect: %s; remove any that were meant for a former view of this name"
+                    .formatted(view.getName(), ViewText.ofUses(permissions))));
+      }
+    }
+    return findings;
+  }
+
+  public List<TextProblem> of(View view) {
+    return Stream.of(
             ineffectiveNegation(view.getClientsList()),
             Optional.of(
                     "it matches no client, because its list has only exclusions; swarmctl view set replaces the whole list")
@@ -72,9 +65,8 @@ final class ViewReport {
                 .flatMap(zone -> unusedReference(view, ZoneId.parse(zone)).stream())
                 .findFirst())
         .flatMap(Optional::stream)
-        .forEach(problem ->
-            info.addDiagnostics(FindingCode.ACCESS.of("view " + view.getName() + ": " + problem)));
-    return info.setZones(zoneCounts.getOrDefault(view.getName(), 0L).intValue());
+        .map(problem -> FindingCode.ACCESS.of("view " + view.getName() + ": " + problem))
+        .toList();
   }
 
   /// Finds an exclusion that follows a wider network, and therefore admits the clients that it
@@ -112,11 +104,11 @@ final class ViewReport {
 
   private Optional<String> unusedReference(View view, ZoneId zone) {
     var own = new ZoneId(zone.origin(), view.getName());
-    if (context.locator().groupOf(own).isPresent()) {
+    if (exists.test(own)) {
       return Optional.of(
           "the reference to %s has no effect, because %s exists".formatted(zone, own));
     }
     return Optional.of("the referenced zone %s does not exist".formatted(zone))
-        .filter(_ -> context.locator().groupOf(zone).isEmpty());
+        .filter(_ -> !exists.test(zone));
   }
 }

@@ -1,4 +1,4 @@
-package io.swarmdns.admin.access;
+package io.swarmdns.admin.finding.setting;
 
 import io.swarmdns.authority.acl.ZoneSelection;
 import io.swarmdns.proto.Grant;
