@@ -179,9 +179,6 @@ public final class ApplyCommand extends PreviewCommand {
     edit.enforceStrict(session);
     var order = new ImportOrder(changedZones());
     order.reportCycles(session);
-    if (settings.isEmpty()) {
-      order.requireNoUpdatesBeforeOverlays(session);
-    }
     boolean differs = summarize(session);
     if (differs && planId != null && !settings.orElseThrow().id().equals(planId)) {
       throw CommandFailure.refused(

@@ -2,10 +2,7 @@ package io.swarmdns.ctl.apply;
 
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.edit.ZoneFilePlan;
-import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.ZoneOrigins;
-import io.swarmdns.proto.Grant;
-import io.swarmdns.proto.ListGrantsRequest;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
@@ -124,49 +121,6 @@ final class ImportOrder {
         .map(earlier ->
             "%s was not changed, because it depends on the change of %s, which was not committed"
                 .formatted(zone, earlier));
-  }
-
-  /// No order is safe for a new overlay of a new base zone that accepts updates from its start.
-  ///
-  /// @throws CommandFailure if an update grant applies to such a base zone
-  void requireNoUpdatesBeforeOverlays(CommandSession session) throws InterruptedException {
-    var bases = newBases();
-    if (bases.isEmpty()) {
-      return;
-    }
-    var request = ListGrantsRequest.getDefaultInstance();
-    for (var info : session.cluster().call(admin -> admin.listGrants(request)).getGrantsList()) {
-      for (var base : bases) {
-        if (mayAllowUpdates(info.getGrant(), base)) {
-          throw CommandFailure.refused(
-              "grant %d could let updates for an overlay reach its new base zone %s; add a settings file, so that the overlay is reserved, or revoke the grant until both zones exist"
-                  .formatted(info.getNumber(), base));
-        }
-      }
-    }
-  }
-
-  private List<ZoneId> newBases() {
-    var origins =
-        phases.getOrDefault(Phase.AFTER_BASE, List.of()).stream()
-            .map(file -> ZoneOrigins.origin(file.header().getOrigin()))
-            .collect(Collectors.toSet());
-    return phases.values().stream()
-        .flatMap(List::stream)
-        .filter(file -> isNew(file) && origins.contains(file.header().getOrigin()))
-        .map(ImportOrder::id)
-        .toList();
-  }
-
-  private static boolean mayAllowUpdates(Grant grant, ZoneId base) {
-    if (grant.getException() || !grant.getVerbsList().contains(Grant.Verb.UPDATE)) {
-      return false;
-    }
-    return grant.getZonesCount() == 0
-        || grant.getZonesList().stream()
-            .map(ZoneId::parse)
-            .filter(ZoneId::isInDefaultView)
-            .anyMatch(granted -> base.origin().isAtOrBelow(granted.origin()));
   }
 
   private static boolean isNew(ZoneFilePlan file) {

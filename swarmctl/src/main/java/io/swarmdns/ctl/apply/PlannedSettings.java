@@ -1,5 +1,6 @@
 package io.swarmdns.ctl.apply;
 
+import io.swarmdns.ctl.steer.SteeringFiles;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.ApplySettingsRequest;
 import io.swarmdns.proto.Declarations;
@@ -7,6 +8,7 @@ import io.swarmdns.proto.DeclaredZone;
 import io.swarmdns.proto.IgnoredRecords;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.PlannedGuards;
+import io.swarmdns.proto.Setting;
 import io.swarmdns.zone.text.OwnerText;
 import io.swarmdns.zone.text.TextRefused;
 import java.util.ArrayList;
@@ -19,6 +21,7 @@ import java.util.Set;
 /// in which it will run.
 public final class PlannedSettings {
   private final Declarations all;
+  private final List<Setting> shared;
   private final boolean prunesZones;
   private final Map<String, DeclaredZone> zones = new HashMap<>();
   private final Map<String, List<String>> steeringRecords = new HashMap<>();
@@ -26,7 +29,9 @@ public final class PlannedSettings {
   /// The declared delegations, by the closest zone above them that the files know.
   private final Map<String, Map<String, Boolean>> delegations = new HashMap<>();
 
-  PlannedSettings(ApplySettingsRequest request, Set<String> zoneFiles) {
+  /// @param shared the shared settings that the request adds or changes
+  PlannedSettings(ApplySettingsRequest request, Set<String> zoneFiles, List<Setting> shared) {
+    this.shared = shared;
     all = request.getSettings();
     prunesZones =
         request.getPruneList().contains("zones")
@@ -89,6 +94,14 @@ public final class PlannedSettings {
     var view = ZoneOrigins.view(zone);
     var declared = declared(zone);
     header.setOmitsUpdates(true).setPlannedGuards(guards(origin, view));
+    for (var setting : shared) {
+      // Views, grants and secondary servers matter only to a zone in a view.
+      if (setting.hasSteering()
+          ? SteeringFiles.isUsable(setting.getSteering(), zone)
+          : setting.hasSwarm() || !view.isEmpty()) {
+        header.addPlannedSettings(setting);
+      }
+    }
     header.putAllPlannedDelegations(delegations.getOrDefault(zone, Map.of()));
     if (declared.hasPrivate()) {
       header.setPlannedPrivate(declared.getPrivate()).setPrivate(declared.getPrivate());

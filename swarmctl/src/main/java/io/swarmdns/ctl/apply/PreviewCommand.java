@@ -31,6 +31,7 @@ import io.swarmdns.proto.CatalogInfo;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.ListCatalogsRequest;
 import io.swarmdns.proto.PlanSummary;
+import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.WholeImport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -69,7 +70,7 @@ abstract class PreviewCommand extends SwarmCommand {
   private boolean overwriteDynamic;
 
   final List<ZoneFilePlan> plans = new ArrayList<>();
-  WholePlan wholePlan = new WholePlan(List.of());
+  WholePlan wholePlan = new WholePlan(List.of(), List.of());
   SteeringFiles steering = SteeringFiles.NONE;
   Optional<SettingsPlan> settings = Optional.empty();
 
@@ -110,8 +111,12 @@ abstract class PreviewCommand extends SwarmCommand {
               settings.isPresent() ? List.of() : selection.steering(),
               converter.steering(),
               changeTypes);
-      planZones(session, texts);
-      wholePlan = new WholePlan(changedZones());
+      var shared =
+          settings.isPresent() && !texts.isEmpty()
+              ? settings.get().plannedShared()
+              : steering.planned();
+      planZones(session, texts, shared);
+      wholePlan = new WholePlan(changedZones(), shared);
       judge(session);
       wholePlan.print(session);
       reportSkipped(session);
@@ -207,23 +212,25 @@ abstract class PreviewCommand extends SwarmCommand {
   }
 
   private void planZones(
-      CommandSession session, List<Map.Entry<ZoneFile, Conversion<ZoneFileUpload>>> texts)
+      CommandSession session,
+      List<Map.Entry<ZoneFile, Conversion<ZoneFileUpload>>> texts,
+      List<Setting> shared)
       throws InterruptedException {
     var calls = new ArrayList<ZoneImportCall>();
     var zones = texts.stream().map(each -> each.getKey().zone()).collect(Collectors.toSet());
-    var planned = settings.map(plan -> plan.planned(zones));
+    var planned = settings.map(plan -> plan.planned(zones, shared));
     for (var each : texts) {
       var file = each.getKey();
       var text = each.getValue();
       var header =
-          header(file)
+          steering
+              .addTo(header(file))
               .setStoredIgnore(true)
               .setInPlan(texts.size() > 1)
               .setOverwriteDynamic(overwriteDynamic)
               .setPlannedBase(
                   !ZoneOrigins.view(file.zone()).isEmpty()
-                      && zones.contains(ZoneOrigins.origin(file.zone())))
-              .addAllPlannedSteering(steering.plannedRecords(file.zone()));
+                      && zones.contains(ZoneOrigins.origin(file.zone())));
       planned.ifPresent(it -> it.addTo(header));
       var refused = file.report(session, text);
       if (refused.isEmpty()) {

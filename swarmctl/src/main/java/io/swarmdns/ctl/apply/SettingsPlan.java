@@ -10,6 +10,7 @@ import io.swarmdns.ctl.yaml.SettingsFiles;
 import io.swarmdns.proto.ApplySettingsReply;
 import io.swarmdns.proto.ApplySettingsRequest;
 import io.swarmdns.proto.DeclaredSecret;
+import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -65,8 +66,16 @@ public final class SettingsPlan {
   }
 
   /// Returns the settings that will exist when the zone files of these zones are imported.
-  public PlannedSettings planned(Set<String> zoneFiles) {
-    return new PlannedSettings(request.build(), zoneFiles);
+  public PlannedSettings planned(Set<String> zoneFiles, List<Setting> shared) {
+    return new PlannedSettings(request.build(), zoneFiles, shared);
+  }
+
+  /// Returns the shared settings that the files add or change. [#preview] reports the errors.
+  List<Setting> plannedShared() throws InterruptedException {
+    var shared =
+        request.clone().setDryRun(true).setWantsPlanned(true).clearPrune().clearPruneScope();
+    shared.getSettingsBuilder().clearZones().clearManages().clearApiKeys().clearBackupRecipients();
+    return call(session, shared.build()).getPlannedList();
   }
 
   private void resolve(SecretsOption secrets, DeclaredSecret.Builder secret, String list, int index)

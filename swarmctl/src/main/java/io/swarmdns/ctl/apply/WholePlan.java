@@ -10,6 +10,7 @@ import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.PlanPart;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PlanSummary;
+import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneDifference;
 import java.time.Duration;
@@ -33,19 +34,25 @@ final class WholePlan {
   private static final Duration CHECK_TIME = Duration.ofMinutes(2);
 
   private final List<List<ZoneDifference>> pieces = new ArrayList<>();
+  private final List<Setting> planned;
   private final Map<String, PlanSummary> verdicts = new HashMap<>();
 
   /// Whether one judgement covers every changed zone.
   private final boolean isComplete;
 
-  WholePlan(List<ZoneFilePlan> changed) {
+  /// @param planned the settings that precede the imports
+  WholePlan(List<ZoneFilePlan> changed, List<Setting> planned) {
+    this.planned = planned;
     var differences =
         changed.stream()
             .map(file -> file.plan().summary())
             .filter(PlanSummary::hasDifference)
             .map(PlanSummary::getDifference)
             .toList();
-    pieces.addAll(split(differences, PIECE_BYTES_MAX));
+    pieces.addAll(
+        split(
+            differences,
+            PIECE_BYTES_MAX - planned.stream().mapToInt(Setting::getSerializedSize).sum()));
     isComplete = pieces.size() == 1 && differences.size() == changed.size();
   }
 
@@ -100,13 +107,15 @@ final class WholePlan {
     return first.toBuilder().clearDiagnostics().addAllDiagnostics(warnings).build();
   }
 
-  private static BlockingClientCall<PlanPart, PlanPiece> send(
+  private BlockingClientCall<PlanPart, PlanPiece> send(
       BlockingClientCall<PlanPart, PlanPiece> call, List<ZoneDifference> zones, int group)
       throws StatusException, InterruptedException {
+    var next = PlanPart.newBuilder().setGroup(group).addAllPlannedSettings(planned);
     for (var part : split(zones, PART_BYTES)) {
-      if (!call.write(PlanPart.newBuilder().setGroup(group).addAllZones(part).build())) {
+      if (!call.write(next.addAllZones(part).build())) {
         return call;
       }
+      next.clearZones().clearPlannedSettings();
     }
     call.halfClose();
     return call;

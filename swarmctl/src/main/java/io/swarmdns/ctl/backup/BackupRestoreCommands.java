@@ -210,7 +210,7 @@ final class BackupRestoreCommands {
       DeletedZoneLookup.find(session, restoredName())
           .ifPresent(left -> header.setGroup(left.getGroup()));
       placement.applyTo(header);
-      header.addAllPlannedSteering(steering.plannedRecords(restoredName()));
+      steering.addTo(header);
       if (header.getComment().isEmpty()) {
         header.setComment(
             "out of a backup"

@@ -55,6 +55,7 @@ public record ZoneFilePlan(ImportHeader header, ZoneFileUpload text, ZoneChangeP
             .clearPlannedView()
             .clearPlannedPrivate()
             .clearPlannedGuards()
+            .clearPlannedSettings()
             .clearInPlan()
             .clearReportWarnings(); // The preview has shown them.
     if (summary.getZoneIsNew()) {

@@ -4,12 +4,15 @@ import com.google.protobuf.Message;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.ctl.output.Printable;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.ctl.yaml.YamlReader;
 import io.swarmdns.ctl.yaml.YamlWriter;
 import io.swarmdns.proto.ApplySteeringReply.Change;
 import io.swarmdns.proto.ApplySteeringRequest;
+import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.ListSteeringRequest;
 import io.swarmdns.proto.PoolInfo;
+import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SteeringDefinitions;
 import io.swarmdns.proto.SteeringSetting;
 import io.swarmdns.proto.TargetSpec;
@@ -20,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// The pools and steering policies in the YAML files of `swarmctl apply`, with the changes that
 /// they would make. Pools and policies that no file mentions are left unchanged.
@@ -75,13 +79,29 @@ public record SteeringFiles(ApplySteeringRequest request, List<Change> changes) 
     return new SteeringFiles(request, changes);
   }
 
-  /// Returns the records, such as `POOL eu`, that become valid in a zone through these changes.
-  public List<String> plannedRecords(String origin) {
+  /// Returns the changed pools and policies, for the preview of imports.
+  public List<Setting> planned() {
     return changes.stream()
-        .map(Change::getAfter)
-        .filter(after -> zone(after).isEmpty() || zone(after).equalsIgnoreCase(origin))
-        .map(after -> (after.hasPool() ? "POOL " : "STEER ") + name(after))
+        .map(it -> Setting.newBuilder().setSteering(it.getAfter()).build())
         .toList();
+  }
+
+  /// Lets the preview of an import assume the changes that its zone can use.
+  public ImportHeader.Builder addTo(ImportHeader.Builder header) {
+    for (var setting : planned()) {
+      var after = setting.getSteering();
+      if (isUsable(after, header.getOrigin())) {
+        header
+            .addPlannedSettings(setting)
+            .addPlannedSteering((after.hasPool() ? "POOL " : "STEER ") + name(after));
+      }
+    }
+    return header;
+  }
+
+  /// An overlay can also use the pools and policies of its base zone.
+  public static boolean isUsable(SteeringSetting setting, String zone) {
+    return Stream.of("", zone, ZoneOrigins.origin(zone)).anyMatch(zone(setting)::equalsIgnoreCase);
   }
 
   private static String name(SteeringSetting setting) {

@@ -262,7 +262,10 @@ final class ZoneCreateCommand extends SwarmCommand {
 
   private ExitCode create(CommandSession session, ZoneEdit.Builder creation)
       throws InterruptedException {
-    creation.setOrigin(zone.id()).setPrivate(privacy.isGiven()).setSetup(setup());
+    creation.setOrigin(zone.id()).setPrivate(privacy.isGiven());
+    if (!overlay || protect) {
+      creation.setSetup(setup());
+    }
     noSign.applyTo(creation);
     var changeset = edit.changeset(zone.id()).addZones(creation).build();
     return new EditRunner(session, edit, "")

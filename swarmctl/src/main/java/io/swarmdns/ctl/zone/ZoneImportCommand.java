@@ -161,8 +161,8 @@ final class ZoneImportCommand extends SwarmCommand {
       var text = converter.convert(file);
       var steering = steering(session, converter, text);
       var header =
-          edit.header(file.zone(), file.name())
-              .addAllPlannedSteering(steering.plannedRecords(file.zone()))
+          steering
+              .addTo(edit.header(file.zone(), file.name()))
               .setSetup(privacy.setup().mergeFrom(setup))
               .setMustBeNew(mustBeNew)
               .setOverlay(overlay)

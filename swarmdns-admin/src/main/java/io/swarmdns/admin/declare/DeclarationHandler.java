@@ -13,6 +13,7 @@ import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.admin.steer.SteeringUsesHandler;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
 import io.swarmdns.admin.zone.ZoneListHandler;
+import io.swarmdns.admin.zone.edit.ImportAssumptions;
 import io.swarmdns.authority.edit.ChangesetParser;
 import io.swarmdns.authority.finding.Overrides;
 import io.swarmdns.authority.submit.SettingsWriter;
@@ -179,7 +180,11 @@ public record DeclarationHandler(
     new ZoneDeclarations(draft, new ClusterExport(draft.before, zones)).add();
     access.checkResult();
     new ScopeCheck(draft, zones.keySet(), uses).run();
-    if (draft.reply.getErrorsCount() == 0) {
+    if (request.getWantsPlanned() && request.getDryRun()) {
+      draft.differences().stream()
+          .filter(each -> !each.isRemoval() && ImportAssumptions.KINDS.contains(each.kind()))
+          .forEach(each -> draft.reply.addPlanned(each.after()));
+    } else if (draft.reply.getErrorsCount() == 0) {
       draft.runChecks();
     }
     DraftPreview.add(draft);

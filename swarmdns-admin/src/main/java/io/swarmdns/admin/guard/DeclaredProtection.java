@@ -3,7 +3,6 @@ package io.swarmdns.admin.guard;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.proto.PlannedGuards;
 import io.swarmdns.proto.ZoneProtection;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.Set;
@@ -36,20 +35,11 @@ public final class DeclaredProtection {
         .build();
   }
 
-  /// Returns the protection that will judge an import.
-  static Protection duringImport(Settings settings, ZoneId zone, PlannedGuards planned) {
-    var own = Protection.of(settings, zone).own();
-    for (var declared : planned.getZonesList()) {
-      if (declared.getName().equals(zone.toString())) {
-        var next = merged(planned.getPrune() ? pruned(own) : own, declared.getProtection());
-        own =
-            withoutNewLocks(withAbsoluteLocks(new ProtectionValidator(settings, zone), next), own);
-      }
-    }
-    if (!own.hasProtect() && planned.hasProtectByDefault()) {
-      own = own.toBuilder().setProtect(planned.getProtectByDefault()).build();
-    }
-    return new Protection(settings, zone, own);
+  /// Returns the part of a zone's next protection that will judge an import.
+  public static ZoneProtection duringImport(Settings settings, ZoneId zone, ZoneProtection next) {
+    return withoutNewLocks(
+        withAbsoluteLocks(new ProtectionValidator(settings, zone), next),
+        Protection.of(settings, zone).own());
   }
 
   private static ZoneProtection withAbsoluteLocks(

@@ -38,7 +38,6 @@ import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.NameLookup;
 import io.swarmdns.proto.NameLookupReply;
 import io.swarmdns.proto.PlanSummary;
-import io.swarmdns.proto.PlannedGuards;
 import io.swarmdns.proto.RRsetKey;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SubmitRequest;
@@ -132,11 +131,9 @@ public final class EffectPreview {
   }
 
   /// @param state the placement group that would commit the zone
-  /// @param declared the changes of protection that will precede the request
-  public Verdict judge(
-      GroupContents state, PlannedZone zone, GuardedAuthor author, PlannedGuards declared)
+  public Verdict judge(GroupContents state, PlannedZone zone, GuardedAuthor author)
       throws InterruptedException {
-    var verdict = judge(new Guards(state, author, declared), zone);
+    var verdict = judge(new Guards(state, author), zone);
     var harm = new HarmChecks(stored, plan, author, isReadable).of(zone);
     var refusals = new Overrides(author.overrides()).refusals(harm);
     return new Verdict(
@@ -158,7 +155,7 @@ public final class EffectPreview {
         : verdict;
   }
 
-  private record Guards(GroupContents state, GuardedAuthor author, PlannedGuards declared) {}
+  private record Guards(GroupContents state, GuardedAuthor author) {}
 
   /// An author who cannot read the parent learns only what the commit would reveal.
   private Verdict ofNewZone(Guards guards, ZoneVersion zone) throws InterruptedException {
@@ -211,7 +208,7 @@ public final class EffectPreview {
     var zone = before.id();
     var check =
         new GuardCheck(
-            DeclaredProtection.duringImport(context.clusterSettings(), zone, guards.declared()),
+            Protection.of(context.clusterSettings(), zone),
             guards.author(),
             state.recentDeletions(zone),
             context.clock().millis());

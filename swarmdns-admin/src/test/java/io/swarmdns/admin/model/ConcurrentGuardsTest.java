@@ -9,9 +9,11 @@ import io.swarmdns.authority.state.GuardServices.Assessment;
 import io.swarmdns.authority.state.GuardServices.ExaminedNames;
 import io.swarmdns.authority.state.GuardServices.Inquiry;
 import io.swarmdns.authority.state.GuardServices.Review;
+import io.swarmdns.authority.state.GuardedAuthor;
 import io.swarmdns.authority.state.PlannedZones;
 import io.swarmdns.proto.GuardEvent;
 import io.swarmdns.proto.NameReference;
+import io.swarmdns.proto.TextProblem;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -81,6 +83,11 @@ class ConcurrentGuardsTest {
         public List<NameReference> lostTargets(
             ZoneId zone, List<RRsetChange> changes, long sinceMillis) {
           return review.lostTargets(zone, changes, sinceMillis);
+        }
+
+        @Override
+        public List<TextProblem> harm(GuardedAuthor author) {
+          return review.harm(author);
         }
 
         @Override

@@ -6,6 +6,7 @@ import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.problem.Remedy;
+import io.swarmdns.authority.settings.AssumedSettings;
 import io.swarmdns.authority.settings.DelegationSettings;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.settings.ViewSettings;
@@ -40,7 +41,7 @@ public record ParentZones(ParentSides sides, Predicate<ZoneId> isPrivate) {
   }
 
   private Settings settings() {
-    return locator().settings().get();
+    return AssumedSettings.or(locator().settings().get());
   }
 
   /// A parent zone of this cluster, and its data at the name of a child zone.

@@ -16,6 +16,7 @@ import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneResult;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -66,18 +67,22 @@ record AliasChecks(GroupContents state, EditRequest request, Proposal proposal) 
               .formatted(RESTRICTED_TARGETS_MAX),
           "delete unused ALIAS records, or use CNAME records");
     }
-    return after.stream()
-        .filter(alias -> !before.contains(alias) && isLoop(id, alias.target()))
-        .findFirst()
-        .map(alias ->
-            EditError.at(
-                    alias.owner(),
-                    RrType.ALIAS,
-                    "the ALIAS record forms a loop, because its target %s leads back to itself"
-                        .formatted(alias.target()))
+    for (var alias : after) {
+      var zones = new LinkedHashSet<String>();
+      if (!before.contains(alias) && isLoop(id, alias.target(), zones)) {
+        var problem =
+            "the ALIAS record forms a loop, because its target %s leads back to itself"
+                .formatted(alias.target());
+        var error =
+            EditError.at(alias.owner(), RrType.ALIAS, problem)
                 .withAdvice(
-                    "choose another target, or first change the target's ALIAS or CNAME record"))
-        .map(error -> ZoneMessages.refused(Refused.Kind.INVALID, id, error));
+                    "choose another target, or first change the target's ALIAS or CNAME record");
+        var refused = ZoneMessages.refused(Refused.Kind.INVALID, id, error).toBuilder();
+        refused.getProblemsBuilder(0).addAllZones(zones);
+        return Optional.of(refused.build());
+      }
+    }
+    return Optional.empty();
   }
 
   private static Optional<Refused> refusal(ZoneId zone, String problem, String advice) {
@@ -102,10 +107,12 @@ record AliasChecks(GroupContents state, EditRequest request, Proposal proposal) 
   }
 
   /// Compares with the target instead of the owner, because the owner can be a wildcard.
-  private boolean isLoop(ZoneId zone, DomainName target) {
+  ///
+  /// @param passed receives the zones of the loop
+  private boolean isLoop(ZoneId zone, DomainName target, Set<String> passed) {
     var name = target;
     for (int hops = 0; hops < HOPS_MAX; hops++) {
-      if (!(lookUp(zone, name).orElse(null) instanceof AliasStep.Redirect next)) {
+      if (!(lookUp(zone, name, passed).orElse(null) instanceof AliasStep.Redirect next)) {
         return false;
       }
       name = next.target();
@@ -117,7 +124,7 @@ record AliasChecks(GroupContents state, EditRequest request, Proposal proposal) 
   }
 
   /// Returns empty if this node does not hold the zone that is authoritative for the name.
-  private Optional<AliasStep> lookUp(ZoneId from, DomainName name) {
+  private Optional<AliasStep> lookUp(ZoneId from, DomainName name, Set<String> passed) {
     var cluster = state.clusterSettings();
     var id =
         ViewSettings.views(cluster)
@@ -129,6 +136,7 @@ record AliasChecks(GroupContents state, EditRequest request, Proposal proposal) 
     if (id == null) {
       return Optional.empty();
     }
+    passed.add(id.toString());
     var proposed = proposal.version(id);
     if (proposed != null) {
       return new ZoneTargetLookup(proposed, state.hasher()).find(name);

@@ -2,6 +2,8 @@ package io.swarmdns.authority.edit;
 
 import io.swarmdns.authority.edit.ZoneEditRequest.FullZone;
 import io.swarmdns.authority.state.GroupContents;
+import io.swarmdns.authority.state.ZoneMessages;
+import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.Refused.Kind;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.system.ShellCommand;
@@ -11,6 +13,7 @@ import io.swarmdns.zone.store.OverlayBuilder;
 import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.UnsignedZonemd;
 import io.swarmdns.zone.store.ZoneVersion;
+import java.util.Optional;
 
 /// Completes and checks the requests that create an overlay zone or replace one as a whole.
 public record OverlayRequests(GroupContents state) {
@@ -76,14 +79,17 @@ public record OverlayRequests(GroupContents state) {
     }
   }
 
+  public static Refused missingBase(ZoneId overlay) {
+    var problem =
+        "an overlay needs the base zone %s in the default view and in the same placement group; see swarmctl zone list"
+            .formatted(ZoneId.of(overlay.origin()));
+    return ZoneMessages.refused(Kind.INVALID, Optional.of(overlay), problem);
+  }
+
   private void checkBase(ZoneId overlay, ZoneId id) throws ChangesetRefused {
     try (var base = state.lease(id).orElse(null)) {
       if (base == null) {
-        throw new ChangesetRefused(
-            Kind.INVALID,
-            overlay,
-            "an overlay needs the base zone %s in the default view and in the same placement group; see swarmctl zone list"
-                .formatted(id));
+        throw new ChangesetRefused(missingBase(overlay));
       }
       if (state.isFromFile(id)) {
         throw new ChangesetRefused(

@@ -22,8 +22,8 @@ record ProposalChecks(GroupState state, int bodyBytesMax) {
   Optional<Refused> rejection(EditRequest request, Proposal proposal) {
     return new PrivacyRules(state)
         .rejection(request, proposal)
-        .or(new AliasChecks(state, request, proposal)::rejection)
-        .or(() -> managedRejection(request, proposal));
+        .or(() -> managedRejection(request, proposal))
+        .or(new AliasChecks(state, request, proposal)::rejection);
   }
 
   /// Rejects a change of a managed delegation, which the cluster would revert. A delegation that

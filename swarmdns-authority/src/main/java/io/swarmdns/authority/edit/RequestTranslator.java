@@ -86,8 +86,8 @@ record RequestTranslator(GroupContents state, EditPolicy policy) {
                       ? ZoneChange.Unsigning.REFUSED
                       : ZoneChange.Unsigning.ALLOWED);
       case ZoneEditRequest.FullZone whole -> {
-        new OverlayRequests(state).check(request.source(), whole);
         new SteeringDerivations(state, edit).checkWholeZone(request.source());
+        new OverlayRequests(state).check(request.source(), whole);
         yield fullZoneChange(whole);
       }
       case ZoneEditRequest.Signing(var _, var names, boolean full) ->

@@ -1,10 +1,12 @@
 package io.swarmdns.authority.finding;
 
 import io.swarmdns.proto.GuardRefusal;
+import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.TextProblem;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// Decides about findings for one request: a finding that names a guard refuses the request, unless
@@ -29,6 +31,13 @@ public record Overrides(Set<Guard> guards) {
       }
     }
     return refusals;
+  }
+
+  /// Like [#refusals], as the rejection of the request.
+  public Optional<Refused.Builder> rejection(List<TextProblem> findings) {
+    var refused = Refused.newBuilder().setKind(Refused.Kind.GUARDED);
+    refusals(findings).forEach(refusal -> refused.addProblems(FindingMessages.of(refusal)));
+    return Optional.of(refused).filter(it -> it.getProblemsCount() > 0);
   }
 
   /// Returns the guards that the findings name.

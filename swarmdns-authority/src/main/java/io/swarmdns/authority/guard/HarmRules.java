@@ -1,12 +1,16 @@
 package io.swarmdns.authority.guard;
 
+import io.swarmdns.authority.acl.ZoneSelection;
 import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.settings.Feature;
+import io.swarmdns.authority.settings.GrantNumbers;
 import io.swarmdns.authority.settings.ManagedRRsets;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.ChangeSources;
 import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.GuardedAuthor;
 import io.swarmdns.authority.state.ZoneTargetLookup;
+import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneEdit;
@@ -104,6 +108,27 @@ public record HarmRules(GroupContents state, GuardedAuthor author) {
                     "the new zone %s would be public, although %s is private"
                         .formatted(child, parent))
                 .setAdvice("choose its privacy; use --private, or --public")
+                .build());
+  }
+
+  /// Judges a new overlay whose base zone is created shortly before it.
+  public static Optional<TextProblem> updatesReachingBase(Settings settings, ZoneId overlay) {
+    var base = ZoneId.of(overlay.origin());
+    return GrantNumbers.numbered(settings).stream()
+        .filter(info ->
+            !info.getGrant().getException()
+                && info.getGrant().getVerbsList().contains(Grant.Verb.UPDATE))
+        .filter(
+            info -> ZoneSelection.parse(info.getGrant().getZonesList(), true).coversPublic(base))
+        .findFirst()
+        .map(info ->
+            FindingCode.UPDATES_REACH_BASE
+                .about(
+                    overlay,
+                    "grant %d could let updates for an overlay reach its new base zone %s"
+                        .formatted(info.getNumber(), base))
+                .setAdvice(
+                    "add a settings file, so that the overlay is reserved, or revoke the grant until both zones exist")
                 .build());
   }
 

@@ -85,13 +85,11 @@ public final class ImpactAnalysis {
   /// Returns the zone that has answered for the names of a new zone so far, which can be in another
   /// view.
   public static Optional<ZoneId> parent(GroupContents state, ZoneVersion child) {
-    var view = child.id().view();
-    var views = ViewSettings.views(state.clusterSettings());
-    // The preview of a run that also creates the view assumes that the view inherits zones.
-    var servedView = views.named(view) == null ? ZoneId.of(child.origin()).view() : view;
-    return views
+    return ViewSettings.views(state.clusterSettings())
         .closest(
-            servedView, child.origin(), id -> !id.equals(child.id()) && state.existsInAnyGroup(id))
+            child.id().view(),
+            child.origin(),
+            id -> !id.equals(child.id()) && state.existsInAnyGroup(id))
         .filter(parent -> !child.isPrivate() || state.clusterSettings().isPrivate(parent));
   }
 

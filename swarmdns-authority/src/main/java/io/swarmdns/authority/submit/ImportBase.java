@@ -329,7 +329,7 @@ public final class ImportBase implements AutoCloseable {
               + ShellCommand.of("swarmctl zone set", zone, "--no-delegate"));
     }
     if (!header.hasExpectedSerial() || serialIs(header.getExpectedSerial())) {
-      return isNew() && !header.getPlannedView()
+      return isNew()
           ? ZoneCreationChecks.viewRejection(state.clusterSettings(), zone)
           : Optional.empty();
     }

@@ -4,10 +4,19 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.authority.edit.ChangesetRefused;
 import io.swarmdns.authority.edit.EditPreview;
 import io.swarmdns.authority.edit.EditRequest;
+import io.swarmdns.authority.edit.OverlayRequests;
 import io.swarmdns.authority.edit.ZoneScope;
 import io.swarmdns.authority.edit.ZoneTakeover;
+import io.swarmdns.authority.finding.Guard;
+import io.swarmdns.authority.finding.Overrides;
+import io.swarmdns.authority.guard.HarmRules;
+import io.swarmdns.authority.settings.AssumedSettings;
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SubmitRequest;
+import io.swarmdns.proto.TextProblem;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.SavedZone;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.io.IOException;
@@ -52,9 +61,21 @@ public record ImportPreview(GroupContext group) {
 
   /// Returns the reason why the import would be rejected.
   ///
+  /// @param assumed the settings that will exist at the time of the import
   /// @param scope the zones that the author may change
   /// @throws IOException if the text cannot be read
-  public Optional<Refused> run(ZoneImport.Job job, ZoneScope scope, Reader reader)
+  public Optional<Refused> run(Settings assumed, ZoneImport.Job job, ZoneScope scope, Reader reader)
+      throws IOException, InterruptedException {
+    try {
+      return AssumedSettings.during(assumed, () -> run(job, scope, reader));
+    } catch (IOException | InterruptedException | RuntimeException e) {
+      throw e;
+    } catch (Exception e) {
+      throw new AssertionError("the preview declares no other exception", e);
+    }
+  }
+
+  private Optional<Refused> run(ZoneImport.Job job, ZoneScope scope, Reader reader)
       throws IOException, InterruptedException {
     try (var base = ImportBase.of(job.zone(), job.header(), group)) {
       var rejection = base.rejection(job.header());
@@ -140,12 +161,9 @@ public record ImportPreview(GroupContext group) {
     try {
       var refused =
           leaderRejection(change.difference(), upload.build(), stored)
-              .filter(it -> LASTING.contains(it.getKind()));
-      var assumptions = new ImportAssumptions(group, header, requests.base());
-      if (refused.filter(it -> it.getKind() == Refused.Kind.INVALID).isPresent()
-          && assumptions.mayAffect(stored)) {
-        refused = assumptions.unknownSteering(stored);
-      }
+              .filter(it -> LASTING.contains(it.getKind()))
+              .filter(it -> !awaitsOtherZone(header, stored, it))
+              .or(() -> updatesOfOverlay(header, stored));
       if (refused.isEmpty()) {
         var form = change.difference().isPresent() ? Form.DIFFERENCE : Form.WHOLE_ZONE;
         reader.changed(requests.base(), loaded, stored, form);
@@ -154,6 +172,32 @@ public record ImportPreview(GroupContext group) {
     } finally {
       stored.release();
     }
+  }
+
+  /// Whether another file of the same plan can remove the cause of a rejection.
+  private static boolean awaitsOtherZone(ImportHeader header, ZoneVersion zone, Refused refused) {
+    var problem =
+        refused.getProblemsList().stream().findFirst().orElse(TextProblem.getDefaultInstance());
+    boolean isLoopAcrossZones = problem.getType().equals("ALIAS") && problem.getZonesCount() > 1;
+    return (header.getInPlan() && isLoopAcrossZones)
+        || (header.getPlannedBase() && refused.equals(OverlayRequests.missingBase(zone.id())));
+  }
+
+  /// A new base zone precedes its new overlay, and would receive the overlay's updates in between.
+  /// A run with settings files, which plans the guards, prevents that with a reservation.
+  private Optional<Refused> updatesOfOverlay(ImportHeader header, ZoneVersion zone) {
+    var base = ZoneId.of(zone.origin());
+    if (!zone.isOverlay()
+        || !header.getPlannedBase()
+        || header.hasPlannedGuards()
+        || group.state().has(base)) {
+      return Optional.empty();
+    }
+    var harm = HarmRules.updatesReachingBase(group.state().clusterSettings(), zone.id());
+    boolean isOverridden = header.getOverrideList().contains(Guard.EXPOSURE.toString());
+    return new Overrides(isOverridden ? Set.of(Guard.EXPOSURE) : Set.of())
+        .rejection(harm.stream().toList())
+        .map(it -> it.setOrigin(zone.id().toString()).build());
   }
 
   private Optional<Refused> leaderRejection(

@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -53,9 +52,9 @@ final class ManagedImport {
   }
 
   /// Returns the child zones whose delegations the client will set to the given state.
-  private static Set<ZoneId> planned(ImportHeader header, Predicate<Boolean> state) {
+  private static Set<ZoneId> planned(ImportHeader header) {
     return header.getPlannedDelegationsMap().entrySet().stream()
-        .filter(entry -> state.test(entry.getValue()))
+        .filter(Map.Entry::getValue)
         .flatMap(entry -> ZoneLocator.parseOrigin(entry.getKey()).stream())
         .collect(Collectors.toSet());
   }
@@ -67,8 +66,7 @@ final class ManagedImport {
     }
     var lookup = new OwnerLookup(hasher);
     kept.putAll(new ManagedRRsets(cluster, current.id()).all());
-    kept.values().removeIf(planned(header, isManaged -> !isManaged)::contains);
-    for (var child : planned(header, isManaged -> isManaged)) {
+    for (var child : planned(header)) {
       keepOmitted(child, text, current, lookup);
     }
     kept.keySet().forEach(key -> keep(key, text, current, lookup));

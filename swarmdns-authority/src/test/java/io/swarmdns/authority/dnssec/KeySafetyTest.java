@@ -24,6 +24,7 @@ import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.SigningSubmitter;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.Changeset;
+import io.swarmdns.proto.HistoryRecord.Source;
 import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.Operations;
 import io.swarmdns.proto.RRsetText;
@@ -119,6 +120,8 @@ class KeySafetyTest {
         SubmitRequest.newBuilder()
             .setAuthor("admin")
             .setAllZonesAllowed(true)
+            .setSource(
+                Source.DELEGATION) // The guard outage refuses a wrong DS record from a client.
             .setChangeset(changeset);
     assertInstanceOf(EditOutcome.Committed.class, group.leader().submit(request.build()).join());
   }

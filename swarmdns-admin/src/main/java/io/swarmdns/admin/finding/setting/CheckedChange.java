@@ -2,11 +2,9 @@ package io.swarmdns.admin.finding.setting;
 
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
-import io.swarmdns.authority.finding.FindingMessages;
 import io.swarmdns.authority.finding.Overrides;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
-import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.TextProblem;
 import java.util.ArrayList;
@@ -45,7 +43,10 @@ public record CheckedChange(AdminContext context, Actor actor, Overrides overrid
           if (change.isPresent()) {
             findings.addAll(ofRequest);
             findings.addAll(check(now, change.get().build()));
-            requireHarmless(findings);
+            var refused = overrides.rejection(findings);
+            if (refused.isPresent()) {
+              throw SettingsWriter.failure(refused.get().build());
+            }
             change.get().setComment(Overrides.marked("", Overrides.neededBy(findings)));
           }
           return change;
@@ -60,13 +61,5 @@ public record CheckedChange(AdminContext context, Actor actor, Overrides overrid
     keys.forEach(key -> findings.addAll(checks.of(key)));
     findings.addAll(checks.ofInteractions(keys));
     return findings;
-  }
-
-  private void requireHarmless(List<TextProblem> findings) {
-    var refused = Refused.newBuilder().setKind(Refused.Kind.GUARDED);
-    overrides.refusals(findings).forEach(it -> refused.addProblems(FindingMessages.of(it)));
-    if (refused.getProblemsCount() > 0) {
-      throw SettingsWriter.failure(refused.build());
-    }
   }
 }

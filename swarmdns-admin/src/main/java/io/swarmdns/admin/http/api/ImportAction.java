@@ -120,7 +120,7 @@ record ImportAction(ApiCall call, List<String> overrides) {
       call.releaseBodyBytes();
       requireValid(lines);
       var steering = ImportedSteering.plan(call, converter.steering());
-      header.addAllPlannedSteering(steering.newRecords());
+      steering.addTo(header);
       if (call.isDryRun()) {
         return preview(plan(header, converted, lines.content()), lines, steering);
       }
@@ -176,7 +176,7 @@ record ImportAction(ApiCall call, List<String> overrides) {
     call.releaseBodyBytes();
     requireValid(operations);
     var steering = ImportedSteering.plan(call, converter.steering());
-    if (!steering.newRecords().isEmpty()) {
+    if (steering.createsAny()) {
       throw ApiException.invalid(
           "the file's routing policies need new pools, so a merge cannot be validated in advance; replace the zone, or use swarmctl zone import --merge");
     }

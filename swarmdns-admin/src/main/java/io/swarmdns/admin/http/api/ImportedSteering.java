@@ -3,10 +3,10 @@ package io.swarmdns.admin.http.api;
 import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.proto.ApplySteeringReply;
 import io.swarmdns.proto.ApplySteeringRequest;
+import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.SteeringDefinitions;
 import io.swarmdns.proto.SteeringSetting;
 import io.swarmdns.proto.TextProblem;
-import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,12 +26,18 @@ record ImportedSteering(ApplySteeringRequest request, ApplySteeringReply planned
     return planned.getChangesCount() > 0;
   }
 
-  /// Returns the records, such as `POOL eu`, that become valid through the changes.
-  List<String> newRecords() {
-    return planned.getChangesList().stream()
-        .filter(change -> !change.hasBefore())
-        .map(change -> record(change.getAfter()))
-        .toList();
+  boolean createsAny() {
+    return planned.getChangesList().stream().anyMatch(change -> !change.hasBefore());
+  }
+
+  /// Lets the preview of an import assume the changes.
+  void addTo(ImportHeader.Builder header) {
+    for (var change : planned.getChangesList()) {
+      header
+          .addPlannedSteering(record(change.getAfter()))
+          .addPlannedSettingsBuilder()
+          .setSteering(change.getAfter());
+    }
   }
 
   /// Describes the changes as comments in a zone's diff.

@@ -8,9 +8,9 @@ import io.swarmdns.admin.guard.EffectPreview;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.authority.delegation.ChildSides;
 import io.swarmdns.authority.dnssec.operator.DefaultSigningCheck;
+import io.swarmdns.authority.settings.SourcePlans;
 import io.swarmdns.authority.state.PlannedZone;
 import io.swarmdns.authority.state.PlannedZones;
-import io.swarmdns.authority.submit.ImportAssumptions;
 import io.swarmdns.authority.submit.ImportBase;
 import io.swarmdns.authority.submit.ImportDigest;
 import io.swarmdns.authority.submit.ImportPreview;
@@ -24,8 +24,11 @@ import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.proto.Wait;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.text.RecordTypes;
 import java.io.IOException;
+import java.util.TreeSet;
 
 /// Reports the changes that an import would make, without applying them. Blocks.
 public record ImportPlanHandler(EditHandler edits) {
@@ -54,8 +57,13 @@ public record ImportPlanHandler(EditHandler edits) {
       ChangeWarnings.Input input,
       ResponseStream<PlanPiece> responses)
       throws IOException, InterruptedException {
+    boolean isNew = edits.group().store().current().get(job.zone()) == null;
+    var assumed =
+        new ImportAssumptions(edits.context().clusterSettings(), actor)
+            .add(job.zone(), job.header(), isNew);
+    var reply = new Reply(edits, actor, job, input, responses);
     new ImportPreview(edits.group())
-        .run(job, actor.scope(), new Reply(edits, actor, job, input, responses))
+        .run(assumed.settings(), job, actor.scope(), reply)
         .map(PlanBuilder::refusal)
         .ifPresent(responses::send);
     responses.complete();
@@ -63,10 +71,14 @@ public record ImportPlanHandler(EditHandler edits) {
 
   /// Adds the properties of the resulting zone that the plan of an import reports.
   public static PlanSummary.Builder describe(PlanSummary.Builder summary, ZoneVersion zone) {
+    var steering = new TreeSet<String>();
+    SourceRecord.ownIn(zone).stream()
+        .filter(source -> SourcePlans.kind(source).isPresent())
+        .forEach(source -> steering.add(RecordTypes.name(source.type()) + " " + source.name()));
     return summary
         .setOverlay(zone.isOverlay())
         .setIsSigned(zone.isSigned())
-        .addAllSteering(ImportAssumptions.steeringNames(zone));
+        .addAllSteering(steering);
   }
 
   private record Reply(
@@ -164,7 +176,7 @@ public record ImportPlanHandler(EditHandler edits) {
             judge.addWholeZoneWarnings(
                 summary, stored, DelegationWarnings.remaining(header, edits.context()));
           }
-          judge.addTo(summary, header.getPlannedGuards());
+          judge.addTo(summary);
         }
       }
     }

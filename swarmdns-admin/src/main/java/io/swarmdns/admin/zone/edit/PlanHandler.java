@@ -21,7 +21,6 @@ import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PlanSummary;
-import io.swarmdns.proto.PlannedGuards;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.Wait;
@@ -128,7 +127,7 @@ public record PlanHandler(EditHandler edits) {
                 judge.addWholeZoneWarnings(
                     plan.summary(), whole, DelegationWarnings.remaining(changeset, zone.id())));
       }
-      judge.addTo(plan.summary(), PlannedGuards.getDefaultInstance());
+      judge.addTo(plan.summary());
       plan.addAliasWarnings();
     }
   }

@@ -7,7 +7,6 @@ import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.state.GuardedAuthor;
 import io.swarmdns.authority.state.PlannedZones;
 import io.swarmdns.proto.PlanSummary;
-import io.swarmdns.proto.PlannedGuards;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -39,10 +38,10 @@ final class PlanJudge {
   }
 
   /// The summary of a base zone also gets the warnings about the overlays that follow it.
-  void addTo(PlanSummary.Builder summary, PlannedGuards declared) throws InterruptedException {
+  void addTo(PlanSummary.Builder summary) throws InterruptedException {
     var zone = zones.find(ZoneId.parse(summary.getOrigin())).orElseThrow();
     summary.addAllWarnings(ChangeWarnings.withOverlays(zones, warnings, zone.id()));
-    effects.judge(edits.group().state(), zone, author, declared).addTo(summary);
+    effects.judge(edits.group().state(), zone, author).addTo(summary);
   }
 
   void addWholeZoneWarnings(

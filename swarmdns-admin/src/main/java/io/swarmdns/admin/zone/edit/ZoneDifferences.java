@@ -67,6 +67,7 @@ public final class ZoneDifferences {
         .addAllOverride(difference.getOverrideList())
         .setPlannedGuards(difference.getPlannedGuards())
         .setSetup(difference.getSetup())
+        .setPlannedView(true) // The zone's own plan has checked the view.
         .build();
   }
 

@@ -9,6 +9,7 @@ import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.finding.FindingCode;
 import io.swarmdns.authority.settings.SteeringSettings;
 import io.swarmdns.authority.submit.ImportTracker;
+import io.swarmdns.proto.ApplySteeringReply;
 import io.swarmdns.proto.ApplySteeringRequest;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.SteeringDefinitions;
@@ -41,11 +42,10 @@ record CopiedSteering(
     if (definitions.isEmpty()) {
       return header;
     }
-    apply(definitions, ApplySteeringRequest.newBuilder().setDryRun(true));
     var planned = header.toBuilder();
-    for (var each : definitions) {
-      planned.addPlannedSteering((each.hasPool() ? "POOL " : "STEER ") + name(each));
-    }
+    apply(definitions, ApplySteeringRequest.newBuilder().setDryRun(true))
+        .getChangesList()
+        .forEach(change -> planned.addPlannedSettingsBuilder().setSteering(change.getAfter()));
     return planned.build();
   }
 
@@ -121,8 +121,8 @@ record CopiedSteering(
     }
   }
 
-  private void apply(List<SteeringSetting> definitions, ApplySteeringRequest.Builder request)
-      throws IOException {
+  private ApplySteeringReply apply(
+      List<SteeringSetting> definitions, ApplySteeringRequest.Builder request) throws IOException {
     var open = SteeringDefinitions.newBuilder();
     for (var each : definitions) {
       var to = each.getRestricted() ? request.getRestrictedBuilder() : open;
@@ -134,15 +134,13 @@ record CopiedSteering(
     }
     request.addAllPools(open.getPoolsList()).addAllPolicies(open.getPoliciesList());
     try (var channel = AdminChannel.ofCurrentCaller(service, context.workers())) {
-      channel
-          .stub()
-          .applySteering(request.build())
-          .getDiagnosticsList()
-          .forEach(tracker::addLastingWarning);
+      var reply = channel.stub().applySteering(request.build());
+      reply.getDiagnosticsList().forEach(tracker::addLastingWarning);
+      var names =
+          definitions.stream().map(it -> (it.hasPool() ? "pool " : "steering policy ") + name(it));
+      remark("copied with unchanged targets: " + String.join(", ", names.toList()));
+      return reply;
     }
-    var names =
-        definitions.stream().map(it -> (it.hasPool() ? "pool " : "steering policy ") + name(it));
-    remark("copied with unchanged targets: " + String.join(", ", names.toList()));
   }
 
   private void delete(List<SteeringSetting> definitions) {

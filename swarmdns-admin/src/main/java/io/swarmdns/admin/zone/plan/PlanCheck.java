@@ -8,7 +8,9 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
+import io.swarmdns.admin.zone.edit.ImportAssumptions;
 import io.swarmdns.admin.zone.edit.ZoneDifferences;
+import io.swarmdns.authority.settings.AssumedSettings;
 import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.PlannedZone.Kind;
 import io.swarmdns.authority.state.PlannedZone.Side;
@@ -16,6 +18,7 @@ import io.swarmdns.authority.state.PlannedZones;
 import io.swarmdns.peer.channel.ResponseStream;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PlanSummary;
+import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.ZoneDifference;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -43,7 +46,26 @@ final class PlanCheck {
     this.actor = actor;
   }
 
-  void run(List<ZoneDifference> differences, ResponseStream<PlanPiece> responses)
+  void run(
+      List<ZoneDifference> differences, List<Setting> planned, ResponseStream<PlanPiece> responses)
+      throws InterruptedException {
+    var assumed = new ImportAssumptions(context.clusterSettings(), actor).addAll(planned);
+    for (var difference : differences) {
+      assumed.add(
+          Arguments.zone(difference.getOrigin()),
+          ZoneDifferences.header(difference),
+          difference.getIsNew());
+    }
+    var _ =
+        AssumedSettings.during(
+            assumed.settings(),
+            () -> {
+              judge(differences, responses);
+              return true;
+            });
+  }
+
+  private void judge(List<ZoneDifference> differences, ResponseStream<PlanPiece> responses)
       throws InterruptedException {
     try (var plan = new PlannedZones(context.state())) {
       var locals = new ArrayList<Local>();
@@ -68,9 +90,7 @@ final class PlanCheck {
                 .setFromSerial(zone.version(Side.BEFORE).map(ZoneVersion::serial).orElse(0))
                 .addAllWarnings(ChangeWarnings.withOverlays(plan, warnings, local.id()));
         var author = EffectPreview.author(actor, ZoneDifferences.header(local.difference()));
-        effects
-            .judge(local.state(), zone, author, local.difference().getPlannedGuards())
-            .addTo(summary);
+        effects.judge(local.state(), zone, author).addTo(summary);
         order.before(local.id()).forEach(earlier -> summary.addDependsOn(earlier.toString()));
         responses.sendBlocking(PlanPiece.newBuilder().setSummary(summary).build());
       }

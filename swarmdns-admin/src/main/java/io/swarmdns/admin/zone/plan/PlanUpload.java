@@ -10,6 +10,7 @@ import io.swarmdns.peer.channel.ResponseStream;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.PlanPart;
 import io.swarmdns.proto.PlanPiece;
+import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.ZoneDifference;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +35,7 @@ public final class PlanUpload implements StreamObserver<PlanPart> {
 
   // Guarded by this object, because the timeout and a cancellation arrive on other threads.
   private final List<ZoneDifference> zones = new ArrayList<>();
+  private final List<Setting> planned = new ArrayList<>();
   private int bytes;
   private boolean isOpen = true;
 
@@ -94,6 +96,7 @@ public final class PlanUpload implements StreamObserver<PlanPart> {
     }
     bytes += size;
     zones.addAll(part.getZonesList());
+    planned.addAll(part.getPlannedSettingsList());
     return Optional.empty();
   }
 
@@ -110,7 +113,7 @@ public final class PlanUpload implements StreamObserver<PlanPart> {
     CallExecutor.Work check =
         () -> {
           try {
-            new PlanCheck(handler.context, handler.groups, actor).run(zones, responses);
+            new PlanCheck(handler.context, handler.groups, actor).run(zones, planned, responses);
           } finally {
             release();
           }
