@@ -13,7 +13,7 @@ import io.swarmdns.admin.dnssec.ExternalKeyHandler;
 import io.swarmdns.admin.dnssec.KeyFilesHandler;
 import io.swarmdns.admin.dnssec.ResignZoneHandler;
 import io.swarmdns.admin.dnssec.SignZoneHandler;
-import io.swarmdns.admin.guard.ProtectionHandler;
+import io.swarmdns.admin.protection.ProtectionHandler;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.OperationTable;
 import io.swarmdns.admin.rpc.ZoneRouting;

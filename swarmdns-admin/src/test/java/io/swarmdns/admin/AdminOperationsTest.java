@@ -123,6 +123,7 @@ class AdminOperationsTest {
             .matcher(http.line())
             .results()
             .map(found -> found.group(1).replace("zone}", "origin").replace("}", ""))
+            .filter(name -> !name.equals("strict")) // It has no effect.
             .forEach(name -> assertNotNull(request.findFieldByName(name), http.line()));
       }
     }

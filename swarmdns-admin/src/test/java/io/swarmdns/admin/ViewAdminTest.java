@@ -26,6 +26,7 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SteeringUsesRequest;
 import io.swarmdns.proto.ViewInfo;
+import io.swarmdns.proto.ZoneSetup;
 import io.swarmdns.zone.name.ZoneId;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -198,7 +199,10 @@ class ViewAdminTest {
     assertCommitted(edit(node, createZone("example.")));
     assertCommitted(edit(node, createZone("corp.example.").setPrivate(true)));
     assertCommitted(edit(node, createZone("lab.example..office")));
-    assertCommitted(edit(node, createZone("www.corp.example.")));
+    assertCommitted(
+        edit(
+            node,
+            createZone("www.corp.example.").setSetup(ZoneSetup.newBuilder().setPublic(true))));
     node.set(
         SettingsChanges.setting(Kind.SIGNED_ZONE, "example.")
             .setSignedZone(SignedZone.getDefaultInstance())

@@ -40,6 +40,7 @@ import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.View;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneRequest;
+import io.swarmdns.proto.ZoneSetup;
 import io.swarmdns.proto.ZoneText;
 import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.zone.memory.Lease;
@@ -428,7 +429,8 @@ class ZonePrivacyTest {
     node.caller = node.admin("kim", enrolment);
     try {
       assertCommitted(edit(node, createZone("team.").setPrivate(true)));
-      assertCommitted(edit(node, createZone("web.team.")));
+      assertCommitted(
+          edit(node, createZone("web.team.").setSetup(ZoneSetup.newBuilder().setPublic(true))));
       assertRefused(Refused.Kind.NOT_ALLOWED, edit(node, createZone("new.team.").setPrivate(true)));
       assertFails(
           Status.Code.PERMISSION_DENIED, "web.team.", () -> cluster.makePrivate("web.team."));

@@ -22,8 +22,7 @@ record DelegationCall(CommandSession session, String zone) {
   /// Waits for the delegation of a zone that was just created. The creation has shown the warnings.
   void awaitNewZone() throws InterruptedException {
     var request = DelegationChange.newBuilder().setDelegate(true);
-    session.print(
-        Printable.of(summary(request, send(request).toBuilder().setChanged(true).build())));
+    print(request, send(request).toBuilder().clearWarnings().build());
   }
 
   /// Previews the change of the parent zone that follows the planned creation of this zone.

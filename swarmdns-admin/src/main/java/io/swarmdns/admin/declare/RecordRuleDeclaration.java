@@ -1,9 +1,9 @@
 package io.swarmdns.admin.declare;
 
 import io.swarmdns.admin.declare.Draft.Phase;
-import io.swarmdns.admin.guard.DeclaredProtection;
-import io.swarmdns.admin.guard.ProtectionHandler;
-import io.swarmdns.admin.guard.ProtectionValidator;
+import io.swarmdns.admin.protection.DeclaredProtection;
+import io.swarmdns.admin.protection.ProtectionHandler;
+import io.swarmdns.admin.protection.ProtectionValidator;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.proto.DeclaredZone;

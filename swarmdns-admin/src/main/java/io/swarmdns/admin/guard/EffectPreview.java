@@ -1,6 +1,5 @@
 package io.swarmdns.admin.guard;
 
-import io.swarmdns.admin.finding.change.HarmChecks;
 import io.swarmdns.admin.lookup.NameLookups;
 import io.swarmdns.admin.lookup.RemoteZoneReader;
 import io.swarmdns.admin.lookup.StoredNames;

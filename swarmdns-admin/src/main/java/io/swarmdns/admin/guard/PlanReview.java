@@ -1,6 +1,5 @@
 package io.swarmdns.admin.guard;
 
-import io.swarmdns.admin.finding.change.HarmChecks;
 import io.swarmdns.admin.lookup.StoredNames;
 import io.swarmdns.admin.stats.AnswerUsage;
 import io.swarmdns.authority.state.GuardServices.Assessment;

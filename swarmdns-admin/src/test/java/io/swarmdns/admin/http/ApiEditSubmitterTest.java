@@ -43,7 +43,8 @@ class ApiEditSubmitterTest {
     try (var admin = new AdminChannel(service, Runnable::run)) {
       var server = new ApiCall.Server(null, admin, new Semaphore(0), null);
       var key = ApiKey.newBuilder().setName("test").build();
-      new ApiCall(null, null, key, server, ResponseBudget.remaining(budget))
+      var route = Route.of("POST changesets", Route.RequiredScope.ALL, "", _ -> {});
+      new ApiCall(null, route, key, server, ResponseBudget.remaining(budget))
           .edits()
           .commit(Changeset.newBuilder().setRequestId(ByteString.copyFrom(new byte[16])));
     }

@@ -51,7 +51,7 @@ class ChangeWarningsTest extends SettingsFilesFixture {
           record delete a.test ns.lab A              | 1 | the name server ns.lab.a.test. has no glue record
           record set a.test www A 192.0.2.9          | 0 | the ipv4hint differs from the A records of the target wiki.a.test.
           record add a.test www HTTPS 1 . ipv6hint=2001:db8::1 | 0 | the ipv6hint differs from the AAAA records of the target www.a.test.
-          zone create mail.a.test --ns ns.example.   | 1 | the target mail.a.test. has no A or AAAA record
+          zone create mail.a.test --ns ns.example. --override outage | 1 | the target mail.a.test. has no A or AAAA record
           """)
   void thePreviewTheCommitAndTheCheckAgree(String change, int checkCode, String finding)
       throws Exception {

@@ -68,6 +68,39 @@ class ConcurrentGuardsTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          delete c.test spare A                 | set a.test shop CNAME spare.c.test. | 3 | 2
+          set a.test shop CNAME spare.c.test.   | delete c.test spare A               | 3 | 2
+          delete c.test spare A                 | set a.test shop CNAME green         | 0 | 1
+          """)
+  void aChangeOfAnotherZoneOutdatesTheEvidenceToo(
+      String first, String second, int code, int rounds, @TempDir Path home) throws Exception {
+    try (var company = new GuardedCompany(home)) {
+      var file = company.file(ZoneOperations.apex(1) + "spare A 192.0.2.1");
+      company.command.expect(0, "zone", "import", "c.test", file, "--group", 0, "--yes");
+      company.ctl(0, "zone set c.test --protect");
+      var state = company.cluster.node("n1").node.state;
+      var reviews = new AtomicInteger();
+      var isInterrupting = new AtomicBoolean();
+      Runnable interruption =
+          () -> {
+            if (!isInterrupting.get() && reviews.incrementAndGet() == 1) {
+              isInterrupting.set(true);
+              assertDoesNotThrow(() -> company.ctl(0, "record " + second));
+              isInterrupting.set(false);
+            }
+          };
+      state.setGuardServices(new Interrupted(state.guardServices().orElseThrow(), interruption));
+
+      company.ctl(code, "record " + first);
+      assertEquals(rounds, reviews.get());
+    }
+  }
+
   /// Runs an action at the end of each review.
   private record Interrupted(GuardServices real, Runnable action) implements GuardServices {
     @Override

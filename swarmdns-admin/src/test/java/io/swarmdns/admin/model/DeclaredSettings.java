@@ -30,7 +30,7 @@ final class DeclaredSettings {
       TargetSpec state
       PrimarySource asked given member overridden
       FollowedCatalog removals_allowed
-      ManagedDelegation child stage obstacle
+      ManagedDelegation child stage obstacle awaits_creation by_default written
       SignedZone by_default
       """;
 

@@ -80,7 +80,7 @@ class DelegationCombinationsTest extends TimedChangesFixture {
     pass(1);
 
     ctl(0, "record set a.test team NS ns.example.");
-    ctl(0, "record set a.test team DS 1 13 2 " + "ab".repeat(32));
+    ctl(0, "record set a.test team DS 1 13 2 " + "ab".repeat(32) + " --override outage");
 
     assertEquals(List.of(), records(OVERLAY, CHILD, "DS"));
   }

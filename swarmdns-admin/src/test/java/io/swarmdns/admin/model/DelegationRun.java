@@ -206,17 +206,16 @@ final class DelegationRun implements AutoCloseable {
         attempt(
             line
                 + (oneIn(zone.equals(TOP) ? 10 : 5) ? " --private" : "")
-                + (delegates ? " --delegate" : ""));
+                + (delegates ? " --delegate" : " --no-delegate")
+                + " --override exposure,outage");
     if (isDone) {
       cluster.settle("");
       model.checkDefaultSigning(zone);
     }
     if (isDone && delegates) {
       noteDelegation(zone);
-    } else if (!isDone && model.exists(zone)) {
-      assertTrue(
-          model.hasLocks(model.enclosing(zone).orElseThrow()), "a refusal has left the zone");
     }
+    assertEquals(isDone, model.exists(zone), "a refusal has left the zone");
     return isDone;
   }
 

@@ -51,7 +51,8 @@ class ManagedDelegationTest extends TimedChangesFixture {
     ctl(0, "record set a.test team NS old.example.");
     ctl(0, "record set a.test team DS 1 13 2 " + "ab".repeat(32));
     ctl(0, "record set a.test www.team A 192.0.2.9");
-    var command = "zone create team.a.test --ns ns=192.0.2.53 --group 2 --delegate";
+    var command =
+        "zone create team.a.test --ns ns=192.0.2.53 --group 2 --delegate --override outage";
     long entries = cluster.entryCount();
 
     var preview = ctl(0, command + " --dry-run");
@@ -105,7 +106,8 @@ class ManagedDelegationTest extends TimedChangesFixture {
     cluster.settle("");
     write("child.txt", ZoneOperations.apex(1));
     assertMentions(
-        ctl(0, "zone create one.a.test --ns ns.example. --group 0"), "does not delegate");
+        ctl(0, "zone create one.a.test --ns ns.example. --group 0 --no-delegate"),
+        "does not delegate");
     ctl(0, "zone create two.a.test --ns ns.example. --group 0 --delegate --strict");
     ctl(0, "zone create three.a.test --file ~/dns/child.txt --group 0 --delegate --strict");
   }
@@ -179,7 +181,7 @@ class ManagedDelegationTest extends TimedChangesFixture {
     ctl(0, "record set a.test app.team A 192.0.2.7");
     ctl(0, "record set a.test ns.team A 192.0.2.8");
     assertMentions(
-        ctl(0, "zone create team.a.test --ns ns=192.0.2.53 --delegate"),
+        ctl(0, "zone create team.a.test --ns ns=192.0.2.53 --delegate --override outage"),
         "hides the records of 1 name in a.test., such as app.team.a.test.");
     ctl(0, "record delete a.test app.team A");
     assertFalse(ctl(0, "zone set team.a.test --delegate").contains("hides"));
@@ -191,7 +193,7 @@ class ManagedDelegationTest extends TimedChangesFixture {
     ctl(0, "zone delete team.a.test --yes");
     assertEquals("", parentRecords());
     ctl(0, "record set a.test team NS other.example.");
-    ctl(0, "zone undelete team.a.test");
+    ctl(0, "zone undelete team.a.test --override outage");
     assertEquals("team.a.test. NS other.example.", parentRecords());
     assertEquals(List.of(), cluster.settings().all(Kind.DELEGATION));
   }

@@ -36,6 +36,9 @@ final class ModelCluster implements AutoCloseable {
   static final List<String> NODES = List.of("n1", "n2");
   static final int LAST_GROUP = 2;
 
+  /// The overrides for tests whose subject is not harm, which [RandomRefusalsTest] draws.
+  static final List<String> HARM = List.of("exposure", "outage");
+
   /// Longer than the batching delays and polling intervals of the jobs.
   private static final long ROUND_MILLIS = 2_500;
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.TestNode;
+import io.swarmdns.authority.finding.FindingMessages;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.PlanPiece;
@@ -100,7 +101,7 @@ record PreviewComparison(List<PlanPiece> preview, List<EditProgress> replies) {
         refusals.add(piece.getRefused().getKind().name());
       }
       for (var refusal : piece.getSummary().getEffects().getRefusalsList()) {
-        refusals.add("guard-" + refusal.getGuard());
+        refusals.add(FindingMessages.of(refusal).getCode());
       }
     }
     return refusals;

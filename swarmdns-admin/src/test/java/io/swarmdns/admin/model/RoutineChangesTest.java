@@ -91,7 +91,7 @@ class RoutineChangesTest {
             + "moving NS ns.provider.example.\nmoving DS 4240 13 2 "
             + "AB".repeat(32);
     company.ctl(0, "zone import c.test --yes " + company.file(parent));
-    company.ctl(0, "zone create moving.c.test --ns ns.example.");
+    company.ctl(0, "zone create moving.c.test --ns ns.example. --override outage");
     assertMentions(company.ctl(0, "zone check c.test"), "no DS record matches");
   }
 

@@ -224,6 +224,7 @@ final class Step {
     request
         .getChangesetBuilder()
         .setRequestId(at.requestId())
+        .addAllOverride(ModelCluster.HARM)
         .addZones(parse(ZoneEdit.class, edit).toBuilder().setOrigin(id));
     cluster.runJobs(); // A job would otherwise commit between the preview and the change.
     preview = all(at.admin().planEdit(request.build()));
@@ -243,7 +244,7 @@ final class Step {
   }
 
   void previewImport(ImportHeader.Builder header, String text) throws Exception {
-    preview = at.plan(header, text);
+    preview = at.plan(header.addAllOverride(ModelCluster.HARM), text);
   }
 
   EditProgress commitImport(ImportHeader.Builder header, String text) throws Exception {
@@ -256,7 +257,7 @@ final class Step {
 
   /// Previews the restore of a zone stream, and sends it with a new request ID.
   EditProgress sendStream(ImportHeader.Builder header, ByteString stream) throws Exception {
-    preview = at.planStream(header, stream);
+    preview = at.planStream(header.addAllOverride(ModelCluster.HARM), stream);
     var findings = new FindingsCheck(cluster, header.getOrigin(), ClusterFindings.Input.ZONE_FILE);
     replies = at.streamReplies(header.setRequestId(at.requestId()).setReportWarnings(true), stream);
     findings.compare(replies);

@@ -31,9 +31,9 @@ class UndoTest extends SettingsFilesFixture {
   }
 
   /// Runs the last command that a refusal names.
-  private void runLastCommandIn(String refusal) throws Exception {
+  private void runLastCommandIn(String refusal, String... options) throws Exception {
     var commands = Pattern.compile("swarmctl (zone undo .*)").matcher(refusal).results().toList();
-    ctl(0, commands.getLast().group(1) + " --yes");
+    ctl(0, commands.getLast().group(1) + " --yes " + String.join(" ", options));
   }
 
   @Test
@@ -45,7 +45,7 @@ class UndoTest extends SettingsFilesFixture {
     assertMentions(ctl(3, "zone rollback a.test --yes"), "changed no records");
     var refusal = ctl(3, "zone undo a.test 2 --yes");
     assertEquals("none", address("www"));
-    runLastCommandIn(refusal);
+    runLastCommandIn(refusal, "--override exposure");
     assertEquals("192.0.2.1", address("www"));
   }
 

@@ -68,7 +68,7 @@ record ZoneRequests(ModelCluster cluster, TestNode at, String id, int group) {
   }
 
   private ImportHeader.Builder header() {
-    return at.header(id).setGroup(group).setReportWarnings(true);
+    return at.header(id).setGroup(group).addAllOverride(ModelCluster.HARM).setReportWarnings(true);
   }
 
   String importText(String text) throws Exception {
@@ -125,6 +125,7 @@ record ZoneRequests(ModelCluster cluster, TestNode at, String id, int group) {
     request
         .getChangesetBuilder()
         .setRequestId(at.requestId())
+        .addAllOverride(ModelCluster.HARM)
         .addZones(parse(ZoneEdit.class, fields).toBuilder().setOrigin(id));
     return request.build();
   }

@@ -90,7 +90,7 @@ public final class DelegationJob implements GroupEvents.Listener {
       case DELEGATION -> {
         var child = ZoneId.parse(key.getName());
         scheduleChild(child);
-        parentJob.schedule(child, Duration.ZERO);
+        parentJob.schedule(child, isLeftToCreator(child) ? RETRY : Duration.ZERO);
       }
       case PLACED_ZONE -> scheduleNew(ZoneId.parse(key.getName()));
       case SIGNED_ZONE -> scheduleChild(ZoneId.parse(key.getName()));
@@ -131,9 +131,20 @@ public final class DelegationJob implements GroupEvents.Listener {
   }
 
   private void scheduleNew(ZoneId zone) {
-    if (context.cluster().get(Kind.DELEGATION, zone).isPresent()) {
+    if (context.cluster().get(Kind.DELEGATION, zone).isPresent() && !isLeftToCreator(zone)) {
       parentJob.schedule(zone, Duration.ZERO);
     }
+  }
+
+  /// `swarmctl` writes the first records of a requested delegation itself, so that it can show
+  /// them.
+  private boolean isLeftToCreator(ZoneId child) {
+    return context
+        .cluster()
+        .get(Kind.DELEGATION, child)
+        .map(Setting::getDelegation)
+        .filter(delegation -> delegation.getAwaitsCreation() && !delegation.getByDefault())
+        .isPresent();
   }
 
   private Duration checkDefaults(ZoneId parent) {

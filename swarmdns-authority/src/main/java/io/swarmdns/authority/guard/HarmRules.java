@@ -61,8 +61,7 @@ public record HarmRules(GroupContents state, GuardedAuthor author) {
                 restoredPrivateRecords(edited.zone()).isPresent()
                     || !dsChangesOfChildren(edited.zone(), edited.changes()).isEmpty();
             case ZoneResult.Replaced whole ->
-                whole.predecessor() == null
-                    && (proposal.results().size() > 1 || mayAffectParent(whole.version()));
+                whole.predecessor() == null && mayAffectParent(whole.version(), proposal);
             case ZoneResult.Removed _ -> false;
           };
       if (isSuspect) {
@@ -72,8 +71,10 @@ public record HarmRules(GroupContents state, GuardedAuthor author) {
     return false;
   }
 
-  private boolean mayAffectParent(ZoneVersion child) {
-    var id = parentOfPublic(child, state::existsInAnyGroup).orElse(null);
+  private boolean mayAffectParent(ZoneVersion child, Proposal proposal) {
+    Predicate<ZoneId> exists =
+        zone -> state.existsInAnyGroup(zone) || proposal.version(zone) != null;
+    var id = parentOfPublic(child, exists).orElse(null);
     if (id == null) {
       return false;
     }

@@ -1,6 +1,6 @@
 package io.swarmdns.admin.zone.edit;
 
-import io.swarmdns.admin.guard.DeclaredProtection;
+import io.swarmdns.admin.protection.DeclaredProtection;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.GrantValidator;

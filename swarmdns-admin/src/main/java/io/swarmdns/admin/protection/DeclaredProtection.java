@@ -1,4 +1,4 @@
-package io.swarmdns.admin.guard;
+package io.swarmdns.admin.protection;
 
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.settings.Protection;

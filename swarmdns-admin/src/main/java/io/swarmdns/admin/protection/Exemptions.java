@@ -1,4 +1,4 @@
-package io.swarmdns.admin.guard;
+package io.swarmdns.admin.protection;
 
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.authority.settings.Protection;
