@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { api, click, confirm, dns, look, page, replace, see, showTab, visit, ZONE } from "./harness.js";
+import { api, click, confirm, dns, look, page, replace, see, showTab, type, visit, ZONE } from "./harness.js";
 
 test("the deletion of a busy name in a protected zone needs an override", async () => {
   await api("POST", "zones", { name: "safe.example.", kind: "Native", zone: ZONE });
@@ -103,4 +103,22 @@ test("the draft and the previews show the findings that a change would add, in a
   await confirm("Delete zone");
   await page.waitForURL(/#\/zones$/);
   for (const zone of ["client.example.", "marked.example."]) await api("DELETE", `zones/${zone}`);
+});
+
+test("a new zone that hides answers of its parent needs an override", async () => {
+  await api("POST", "zones", { name: "parent.example.", kind: "Native", zone: ZONE });
+  await visit("zones");
+  await click("New zone");
+  await type(/^Name$/, "mail.parent.example");
+  await type("Name servers", "ns1.example.net");
+  await confirm("Create");
+  await see("would hide answers of its parent zone");
+  await dns.resolve4("mail.parent.example");
+  await page.getByLabel("Override outage").check();
+  await look("new-zone-override");
+  await confirm("Create anyway");
+  await page.getByRole("heading", { name: "mail.parent.example" }).waitFor();
+  await page.keyboard.press("Escape");
+  await visit("zones");
+  for (const zone of ["mail.parent.example.", "parent.example."]) await api("DELETE", `zones/${zone}`);
 });

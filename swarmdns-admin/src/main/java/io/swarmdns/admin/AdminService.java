@@ -4,7 +4,7 @@ import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import io.swarmdns.admin.access.BootstrapEnrolment;
 import io.swarmdns.admin.access.TokenEnrolment;
-import io.swarmdns.admin.guard.NodeGuardServices;
+import io.swarmdns.admin.finding.guard.NodeGuardServices;
 import io.swarmdns.admin.node.StatusHandler;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.AdminOperation;

@@ -1,6 +1,6 @@
 package io.swarmdns.admin.timed;
 
-import io.swarmdns.admin.guard.PlanReview;
+import io.swarmdns.admin.finding.guard.PlanReview;
 import io.swarmdns.admin.lookup.StoredNames;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;

@@ -1,7 +1,7 @@
 package io.swarmdns.admin.finding.change;
 
-import io.swarmdns.admin.guard.LostTargets;
-import io.swarmdns.admin.guard.PlanReview;
+import io.swarmdns.admin.finding.guard.LostTargets;
+import io.swarmdns.admin.finding.guard.PlanReview;
 import io.swarmdns.admin.lookup.ClusterView;
 import io.swarmdns.admin.lookup.NameLookups;
 import io.swarmdns.admin.lookup.StoredNames;

@@ -4,7 +4,7 @@ import io.swarmdns.admin.finding.change.AliasWarnings;
 import io.swarmdns.admin.finding.change.ChangeWarnings;
 import io.swarmdns.admin.finding.change.DelegationWarnings;
 import io.swarmdns.admin.finding.change.ViewWarnings;
-import io.swarmdns.admin.guard.EffectPreview;
+import io.swarmdns.admin.finding.guard.EffectPreview;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.authority.delegation.ChildSides;
 import io.swarmdns.authority.dnssec.operator.DefaultSigningCheck;

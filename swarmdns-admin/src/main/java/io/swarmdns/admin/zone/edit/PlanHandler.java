@@ -3,7 +3,7 @@ package io.swarmdns.admin.zone.edit;
 import io.swarmdns.admin.finding.change.AliasWarnings;
 import io.swarmdns.admin.finding.change.ChangeWarnings;
 import io.swarmdns.admin.finding.change.DelegationWarnings;
-import io.swarmdns.admin.guard.EffectPreview;
+import io.swarmdns.admin.finding.guard.EffectPreview;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.ZoneNotFound;

@@ -1,7 +1,7 @@
 package io.swarmdns.admin.zone.edit;
 
 import io.swarmdns.admin.finding.change.ChangeWarnings;
-import io.swarmdns.admin.guard.EffectPreview;
+import io.swarmdns.admin.finding.guard.EffectPreview;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.authority.problem.Problem;
 import io.swarmdns.authority.state.GuardedAuthor;

@@ -1,7 +1,7 @@
 package io.swarmdns.admin.zone.plan;
 
 import io.swarmdns.admin.finding.change.ChangeWarnings;
-import io.swarmdns.admin.guard.EffectPreview;
+import io.swarmdns.admin.finding.guard.EffectPreview;
 import io.swarmdns.admin.lookup.RemoteZoneReader;
 import io.swarmdns.admin.lookup.StoredNames;
 import io.swarmdns.admin.rpc.Actor;

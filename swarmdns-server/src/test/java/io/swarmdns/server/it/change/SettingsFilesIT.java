@@ -277,7 +277,9 @@ final class SettingsFilesIT {
       write(zone + ".zone", APEX);
       write(zone + "..over.zone", "; swarmdns: view over differences\nwww 300 A 10.6.0.1\n");
     }
-    assertHas(ctl(3, "apply ~/granted --yes"), "reach its new base zone a.granted.test.");
+    assertHas(
+        ctl(3, "apply ~/granted --yes"), "reach its new base zone a.granted.test.", "--override exposure");
+    ctl(0, "apply ~/granted --dry-run --override exposure");
     assertEquals(Rcode.REFUSED, node.rcode("a.granted.test."));
     ctl(0, "apply ~/other --yes");
     ctl(0, "apply ~/granted ~/a.yaml --yes");

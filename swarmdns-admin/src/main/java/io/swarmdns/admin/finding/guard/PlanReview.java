@@ -1,4 +1,4 @@
-package io.swarmdns.admin.guard;
+package io.swarmdns.admin.finding.guard;
 
 import io.swarmdns.admin.lookup.StoredNames;
 import io.swarmdns.admin.stats.AnswerUsage;

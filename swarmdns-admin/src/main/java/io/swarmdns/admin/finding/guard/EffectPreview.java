@@ -1,4 +1,4 @@
-package io.swarmdns.admin.guard;
+package io.swarmdns.admin.finding.guard;
 
 import io.swarmdns.admin.lookup.NameLookups;
 import io.swarmdns.admin.lookup.RemoteZoneReader;

@@ -1,4 +1,4 @@
-package io.swarmdns.admin.guard;
+package io.swarmdns.admin.finding.guard;
 
 import io.swarmdns.admin.finding.CheckFinding;
 import io.swarmdns.admin.finding.NewFindings;
