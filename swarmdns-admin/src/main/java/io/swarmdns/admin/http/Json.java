@@ -3,6 +3,7 @@ package io.swarmdns.admin.http;
 import com.google.gson.FormattingStyle;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonIOException;
 import com.google.gson.TypeAdapter;
 import com.google.gson.stream.JsonReader;
@@ -29,6 +30,10 @@ public final class Json {
           .disableHtmlEscaping()
           .registerTypeHierarchyAdapter(Message.class, new MessageWriter())
           .create();
+
+  /// A protobuf message after an edit of its JSON form. Like any message, it is written without
+  /// spaces.
+  public record EditedMessage(JsonElement json) {}
 
   private Json() {}
 
@@ -59,7 +64,12 @@ public final class Json {
   }
 
   private static void write(Object value, JsonWriter out) {
-    WRITER.toJson(value, value.getClass(), out);
+    if (value instanceof EditedMessage(var json)) {
+      out.setFormattingStyle(FormattingStyle.COMPACT);
+      WRITER.toJson(json, out);
+    } else {
+      WRITER.toJson(value, value.getClass(), out);
+    }
   }
 
   /// Lets the protobuf printer write to the destination without an intermediate string.

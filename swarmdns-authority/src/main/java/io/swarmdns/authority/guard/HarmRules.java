@@ -108,7 +108,7 @@ public record HarmRules(GroupContents state, GuardedAuthor author) {
                     child,
                     "the new zone %s would be public, although %s is private"
                         .formatted(child, parent))
-                .setAdvice("choose its privacy; use --private, or --public")
+                .setAdvice("choose its privacy; use --private, or --public, or declare it in a settings file")
                 .build());
   }
 

@@ -111,7 +111,7 @@ final class ExplicitLists {
             object.remove(ZONES);
           }
         });
-    return json;
+    return new Json.EditedMessage(json);
   }
 
   private static JsonArray array(List<String> texts) {

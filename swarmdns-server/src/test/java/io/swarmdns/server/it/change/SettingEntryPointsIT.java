@@ -50,7 +50,7 @@ class SettingEntryPointsIT {
     cli.load("a.test", "www A 192.0.2.1\n");
     cli.run("view create wide --from 10.0.0.0/8");
     cli.run("key create dhcp");
-    cli.run("pool create main 192.0.2.1");
+    cli.run("pool create main --target 192.0.2.1");
   }
 
   @AfterAll
@@ -88,7 +88,7 @@ class SettingEntryPointsIT {
           catalog create catalog.test | POST catalogs {'origin':'catalog.test'} | catalogs: [{name: catalog.test}] |
           dnssec policy strong --two-keys=true | PUT signing-policies/strong {'policy':{'two_keys':true}} | signing-policies: [{name: strong, two-keys: true}] |
           zone defaults --ns ns.example. | PUT zone-defaults {'name_servers':['ns.example.']} | zone-defaults: {ns: ns.example.} |
-          pool create web 192.0.2.1 192.0.2.2 | PUT pools/web {'targets':[{'address':'192.0.2.1'},{'address':'192.0.2.2'}]} | pools: [{name: web, targets: [{address: 192.0.2.1}, {address: 192.0.2.2}]}] |
+          pool create web --target 192.0.2.1 --target 192.0.2.2 | PUT pools/web {'pool':{'targets':[{'address':'192.0.2.1'},{'address':'192.0.2.2'}]}} | pools: [{name: web, targets: [{address: 192.0.2.1}, {address: 192.0.2.2}]}] |
           steering create geo --default main | PUT steering-policies/geo {'default_pools':['main']} | policies: [{name: geo, default-pools: main}] |
           zone set a.test --exempt-key dhcp | POST zones/a.test./protection {'exempt_keys':['dhcp']} | zones: [{name: a.test, exempt-keys: dhcp}] | guard
           record lock a.test www A | POST zones/a.test./protection {'lock':['www A']} | zones: [{name: a.test, locks: www A}] |

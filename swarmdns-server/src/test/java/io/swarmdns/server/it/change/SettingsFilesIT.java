@@ -242,7 +242,9 @@ final class SettingsFilesIT {
     assertHas(ctl(3, "apply ~ --yes"), "b.yaml may contain settings");
     Files.delete(home.resolve("b.yaml"));
     write("b.yaml", VERSION + privacy);
-    assertHas(ctl(3, "apply ~ --yes --strict"), "zone lab.hidden.test.:  [WIDENS ACCESS]");
+    assertHas(ctl(3, "apply ~ --yes"), "lab.hidden.test. would be public");
+    assertHas(
+        ctl(3, "apply ~ --yes --strict --override exposure"), "zone lab.hidden.test.:  [WIDENS ACCESS]");
   }
 
   @Test
