@@ -131,7 +131,12 @@ function newGrant(again) {
   changeDialog({ title: "New grant", content: fields, verb: "Continue", again }, async (values) => {
     const [zones, keyNames, networks] = [values.zones, values.keys, values.networks].map(items);
     if (keyNames.length + networks.length === 0) throw new Error("Enter at least one TSIG key or source network.");
-    const grant = { verbs: [values.verb], zones: zones.length > 0 ? await absolute(zones) : ["."], keys: keyNames, networks };
+    const grant = {
+      verbs: [values.verb],
+      zones: zones.length > 0 ? await absolute(zones) : ["."],
+      keys: keyNames,
+      networks,
+    };
     const consequence = `${sentence(clients(grant))} will be able to ${values.verb.toLowerCase()} ${scope(grant)}.`;
     return (await confirmAccess(consequence)) && send("POST", "grants", grant);
   });

@@ -22,7 +22,9 @@ async function create(changeset) {
   const { effects } = plan.summary;
   if (effects.refusals.length === 0) return send("POST", "changesets", changeset);
   const override = await new Promise((resolve) => {
-    const box = dialog("A guard refuses the new zone", effectFields(effects), "Create anyway", (values) => resolve(overrides(values)));
+    const box = dialog("A guard refuses the new zone", effectFields(effects), "Create anyway", (values) =>
+      resolve(overrides(values)),
+    );
     box.addEventListener("close", () => resolve(undefined));
   });
   return override && send("POST", `changesets${query({ override })}`, changeset);

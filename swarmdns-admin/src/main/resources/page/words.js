@@ -166,7 +166,9 @@ export function ttl(seconds) {
 export function scope({ zones = [], names = [], trees = [], types = [], key_name, key_tree, include_private }) {
   const records = [...names.map(bare), ...trees.map((tree) => `${bare(tree)} and below`)];
   if (key_name || key_tree) records.push(`the TSIG key's name${key_tree ? " and below" : ""}`);
-  const named = zones.map((zone) => (zone === "." ? "all zones" : bare(zone)).replace(/^\.\.(?=.)/, "all zones in view "));
+  const named = zones.map((zone) =>
+    (zone === "." ? "all zones" : bare(zone)).replace(/^\.\.(?=.)/, "all zones in view "),
+  );
   const inView = records.length > 0 && zones.some((zone) => splitZone(zone).view) ? ` in ${named.join(", ")}` : "";
   const listed = (records.length > 0 ? records : named).join(", ") || "all zones";
   const places = `${listed}${inView}${include_private ? ", including private zones" : ""}`;

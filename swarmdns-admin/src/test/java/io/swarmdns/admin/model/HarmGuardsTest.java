@@ -1,8 +1,11 @@
 package io.swarmdns.admin.model;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.swarmdns.peer.channel.Caller;
 import java.nio.file.Files;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,6 +94,20 @@ class HarmGuardsTest extends TimedChangesFixture {
     ctl(0, "zone import two.a.test ~/dns/empty.txt --private");
     assertOverridden("exposure", "three.a.test", "zone create three.a.test" + NS);
     assertMentions(ctl(0, "audit"), "[overrides exposure]");
+  }
+
+  @Test
+  void aRefusalRevealsNothingAboutAHiddenParent() throws Exception {
+    zone("p.test", "covert.team A 192.0.2.7");
+    ctl(0, "zone import ~/dns/p.test.zone --private");
+    ctl(0, "api-key create team --zone team.p.test");
+    cluster.settle("");
+    command.caller = new Caller.KeyHolder("team");
+
+    for (var options : List.of(" --dry-run -o json", " -o json")) {
+      var output = ctl(0, "zone create team.p.test" + NS + options);
+      assertFalse(output.matches("(?s).*(covert|[^.]p\\.test).*"), output);
+    }
   }
 
   @Test

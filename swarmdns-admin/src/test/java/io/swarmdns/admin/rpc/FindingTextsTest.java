@@ -74,7 +74,8 @@ class FindingTextsTest {
   void theManualExplainsEveryCode() throws Exception {
     var manual = Files.readString(Path.of("../docs/reference/api.md"));
     var table =
-        manual.substring(manual.indexOf("## Errors and warnings"), manual.indexOf("## Empty lists"));
+        manual.substring(
+            manual.indexOf("## Errors and warnings"), manual.indexOf("## Empty lists"));
     for (var code : FindingCode.values()) {
       assertTrue(table.contains("`" + code + "`"), code::toString);
     }

@@ -108,7 +108,8 @@ public record HarmRules(GroupContents state, GuardedAuthor author) {
                     child,
                     "the new zone %s would be public, although %s is private"
                         .formatted(child, parent))
-                .setAdvice("choose its privacy; use --private, or --public, or declare it in a settings file")
+                .setAdvice(
+                    "choose its privacy; use --private, or --public, or declare it in a settings file")
                 .build());
   }
 

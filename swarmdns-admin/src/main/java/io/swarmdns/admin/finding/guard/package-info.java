@@ -1,4 +1,5 @@
-/// The checks whose findings refuse a change of a zone, and the effects in previews. Start with [HarmChecks] and [EffectPreview].
+/// The checks whose findings refuse a change of a zone, and the effects in previews. Start with
+/// [HarmChecks] and [EffectPreview].
 @NullMarked
 package io.swarmdns.admin.finding.guard;
 

@@ -183,7 +183,8 @@ class EntryPointsIT {
     var open = " {'verbs':['UPDATE'],'keys':[],'zones':[]}";
     assertEquals(Set.of("open-grant"), codes(api.expect(422, "POST grants?strict" + open)));
     var reply =
-        api.expect(201, "POST grants {'verbs':['UPDATE'],'networks':['0.0.0.0/0','::/0'],'zones':['.']}");
+        api.expect(
+            201, "POST grants {'verbs':['UPDATE'],'networks':['0.0.0.0/0','::/0'],'zones':['.']}");
     assertEquals(Set.of("open-grant"), codes(reply));
     assertFalse(reply.contains("--key"), reply);
     var number = reply.replaceFirst(".*'number':(\\d+).*", "$1");

@@ -244,7 +244,7 @@ final class SettingsFilesIT {
     write("b.yaml", VERSION + privacy);
     assertHas(ctl(3, "apply ~ --yes"), "lab.hidden.test. would be public");
     assertHas(
-        ctl(3, "apply ~ --yes --strict --override exposure"), "zone lab.hidden.test.:  [WIDENS ACCESS]");
+        ctl(0, "apply ~ --dry-run --override exposure"), "zone lab.hidden.test.:  [WIDENS ACCESS]");
   }
 
   @Test
@@ -280,7 +280,9 @@ final class SettingsFilesIT {
       write(zone + "..over.zone", "; swarmdns: view over differences\nwww 300 A 10.6.0.1\n");
     }
     assertHas(
-        ctl(3, "apply ~/granted --yes"), "reach its new base zone a.granted.test.", "--override exposure");
+        ctl(3, "apply ~/granted --yes"),
+        "reach its new base zone a.granted.test.",
+        "--override exposure");
     ctl(0, "apply ~/granted --dry-run --override exposure");
     assertEquals(Rcode.REFUSED, node.rcode("a.granted.test."));
     ctl(0, "apply ~/other --yes");
