@@ -131,7 +131,7 @@ final class BackupRestoreCommands {
         "Examples:",
         "  swarmctl backup restore --zone example.org --key alice.key",
         "  swarmctl backup restore --zone example.org --key alice.key --until 2026-01-31T12:00:00Z",
-        "  swarmctl backup restore --zone example.org --as old.example.org --key alice.key"
+        "  swarmctl backup restore --zone example.org --as restored.example.org --key alice.key"
       })
   static final class Restore extends SwarmCommand {
 

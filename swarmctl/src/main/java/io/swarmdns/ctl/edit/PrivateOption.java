@@ -18,7 +18,7 @@ public final class PrivateOption {
       description = "Create the zone as public, although it is below a private zone.")
   private boolean isPublic;
 
-  /// Returns whether the zone is to be private.
+  /// Returns whether `--private` was given.
   public boolean isGiven() {
     return isPrivate;
   }

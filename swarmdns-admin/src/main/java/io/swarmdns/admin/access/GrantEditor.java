@@ -22,7 +22,7 @@ public final class GrantEditor {
 
   public static final int GRANTS_MAX = 10_000;
 
-  /// The zone and the networks that state what the empty lists of a grant mean.
+  /// The explicit forms of the empty lists in a grant.
   public static final List<String> ALL_ZONES = List.of(".");
 
   public static final List<String> ALL_NETWORKS = List.of("0.0.0.0/0", "::/0");

@@ -125,8 +125,8 @@ public record ParentUpdate(GroupContext group, ZoneId child, ManagedDelegation d
     }
   }
 
-  /// Whether somebody has edited the records of a delegation that was only a default. They then
-  /// differ both from the last written records and from the wanted ones.
+  /// Whether a user has edited the records of a default delegation. They then differ both from the
+  /// last written records and from the wanted ones.
   boolean isEditedDefault() {
     if (!delegation.getByDefault()) {
       return false;

@@ -39,7 +39,7 @@ import java.util.function.Predicate;
 /// them to select the few changes for which a worker must run the complete checks.
 public record HarmRules(GroupContents state, GuardedAuthor author) {
 
-  /// A zone with more records has content of its own.
+  /// A larger zone is assumed to contain more than its name servers.
   private static final int EMPTY_RECORDS_MAX = 100;
 
   /// Transfers, updates and followed files cannot override a guard, and keep their behaviour.

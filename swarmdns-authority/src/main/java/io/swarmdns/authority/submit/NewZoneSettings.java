@@ -17,7 +17,7 @@ final class NewZoneSettings {
   private final SettingsWriter settings;
   private final SubmitRequest edit;
 
-  /// The settings before this attempt, which can be those of a deleted zone.
+  /// The settings before this attempt. A deleted zone may have left some behind.
   private Settings before = Settings.EMPTY;
 
   NewZoneSettings(SettingsWriter settings, SubmitRequest edit) {

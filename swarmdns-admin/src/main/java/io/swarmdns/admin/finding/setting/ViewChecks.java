@@ -27,12 +27,15 @@ public record ViewChecks(Settings settings, Predicate<ZoneId> exists) {
 
   /// Returns a warning for each view that earlier views shadow completely, by name.
   public Map<String, TextProblem> shadowed() {
-    var warning =
-        "view %s is never used, because earlier views match all its clients; move it with swarmctl view set %<s --before VIEW";
     var byName = new TreeMap<String, TextProblem>();
     ViewSettings.views(settings)
         .shadowed()
-        .forEach(name -> byName.put(name, FindingCode.ACCESS.of(warning.formatted(name))));
+        .forEach(name ->
+            byName.put(
+                name,
+                FindingCode.ACCESS.of(
+                    "view %s is never used, because earlier views match all its clients; move it with swarmctl view set %<s --before VIEW"
+                        .formatted(name))));
     return byName;
   }
 

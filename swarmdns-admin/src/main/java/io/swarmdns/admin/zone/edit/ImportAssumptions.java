@@ -37,8 +37,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// Turns the `planned` fields of imports into the settings that will exist when the imports are
-/// committed; see [AssumedSettings]. None of them decides what the caller may read. Not
-/// thread-safe.
+/// committed; see [AssumedSettings]. Access control ignores these settings. Not thread-safe.
 public final class ImportAssumptions {
 
   /// The kinds that a client may plan as complete settings.
