@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.xfrin.RefreshResult;
+import io.swarmdns.authority.xfrin.RefreshScheduler;
 import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.FollowPrimariesRequest;
 import io.swarmdns.proto.HistoryRequest;
@@ -166,6 +168,23 @@ class TransferFromPrimaryTest {
       }
     }
     return records;
+  }
+
+  /// The additional schedulers stand for former leaders whose transfers are still running.
+  @Test
+  void concurrentFirstTransfersDoNotFail() throws Exception {
+    var others =
+        List.of(
+            SecondaryTestNodes.refreshScheduler(node), SecondaryTestNodes.refreshScheduler(node));
+    others.forEach(RefreshScheduler::start);
+    try (var primary = primary(PrimaryServer.KNOT)) {
+      var request = from(primary.address()).setMustBeNew(true).build();
+      assertEquals(
+          "", awaitRefresh(node.admin().followPrimaries(request)).getContact().getFailure());
+      for (var other : others) {
+        assertEquals(0, other.counts().getOrDefault(RefreshResult.FAILED, 0L));
+      }
+    }
   }
 
   @ParameterizedTest

@@ -21,6 +21,7 @@ import io.swarmdns.zone.store.PrivacyMark;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.ZoneVersion;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +47,7 @@ record ZoneRefresh(
     Optional<InlineSignedZone> inlineSigned,
     Runnable onReceived) {
   private static final Logger LOG = LoggerFactory.getLogger(ZoneRefresh.class);
+  private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(10);
 
   /// The result of a refresh.
   sealed interface Outcome {
@@ -124,7 +126,14 @@ record ZoneRefresh(
           /* isHeld= */ false);
     }
     var primaries = configured.get();
+    boolean isNew = !submitter.group().state().has(zone);
     var first = tryPrimaries(primaries);
+    // A former leader may have committed its own first transfer in the meantime.
+    if (isNew
+        && first instanceof Outcome.Failed
+        && submitter.group().store().awaitPending(zone, COMMIT_TIMEOUT).isPresent()) {
+      first = tryPrimaries(primaries);
+    }
     return first instanceof Outcome.Current current ? checkRemaining(current, primaries) : first;
   }
 
